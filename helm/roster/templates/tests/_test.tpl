@@ -51,15 +51,20 @@ spec:
 {{ include "roster.image" (dict "root" . "image" .Values.registryServer.image) }}
 {{- end }}
 
-{{/* Renders the resources of a test container. It has registry-server's CPU limit, because a quota may require one. */}}
+{{/*
+Renders the resources of a test container. It has registry-server's CPU limit, because a quota may require one. With
+the limit comes the request, because a LimitRange may bound their ratio.
+*/}}
 {{- define "roster.testResources" -}}
 {{- $memory := empty (include "roster.https" .) | ternary "192Mi" "384Mi" -}}
+{{- $server := .Values.registryServer.resources | default dict -}}
+{{- $limit := ($server.limits).cpu -}}
 requests:
-  cpu: 50m
+  cpu: {{ if $limit }}{{ ($server.requests).cpu | default $limit | quote }}{{ else }}50m{{ end }}
   memory: {{ $memory }}
 limits:
   memory: {{ $memory }}
-  {{- with ((.Values.registryServer.resources).limits).cpu }}
+  {{- with $limit }}
   cpu: {{ . | quote }}
   {{- end }}
 {{- end }}

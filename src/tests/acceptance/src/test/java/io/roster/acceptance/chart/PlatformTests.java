@@ -36,6 +36,14 @@ class PlatformTests {
 	}
 
 	@Test
+	void aTestPodWithACpuLimitHasTheServersRequest() {
+		Map<String, Object> values = Map.of("registryServer.resources.limits.cpu", "900m",
+				"registryServer.resources.requests.cpu", "450m");
+		assertThat(rendered(values).all("Pod")).isNotEmpty()
+			.allSatisfy((pod) -> assertThat(pod.toString()).contains("cpu=450m").doesNotContain("cpu=50m"));
+	}
+
+	@Test
 	void podValuesApplyToAllPodsUnlessAComponentOverridesThem() {
 		Map<String, Object> values = new HashMap<>(ChartTests.BY_CERTIFICATE);
 		values.putAll(Map.of("nodeSelector.pool", "all", "zookeeper.nodeSelector.pool", "disks", "tolerations[0].key",
