@@ -176,7 +176,8 @@ public final class RunningApplication implements AutoCloseable {
 	 */
 	public static RunningApplication launchWithHeap(String module, String heap, Path folder, String... properties) {
 		return start(module, Host.LOOPBACK, FreePorts.next(), folder,
-				java(List.of(), heap, List.of("-jar", Repository.jar(module).toString())), List.of(properties));
+				java(shippedFlags(module), heap, List.of("-jar", Repository.jar(module).toString())),
+				List.of(properties));
 	}
 
 	/**
@@ -191,9 +192,23 @@ public final class RunningApplication implements AutoCloseable {
 	public static RunningApplication launchWithClasses(String module, String heap, Path classes, Path folder,
 			String... properties) {
 		// Not -jar: another of the jar's launchers takes the folder
-		List<String> command = List.of("-Xmx" + heap, "-Dloader.path=" + classes, "-classpath",
-				Repository.jar(module).toString(), "org.springframework.boot.loader.launch.PropertiesLauncher");
-		return start(module, Host.LOOPBACK, FreePorts.next(), folder, command, List.of(properties));
+		List<String> command = List.of("-Dloader.path=" + classes, "-classpath", Repository.jar(module).toString(),
+				"org.springframework.boot.loader.launch.PropertiesLauncher");
+		return start(module, Host.LOOPBACK, FreePorts.next(), folder, java(shippedFlags(module), heap, command),
+				List.of(properties));
+	}
+
+	private static List<String> shippedFlags(String module) {
+		boolean isServer = List.of("registry-server", "lock-service", "src/server").contains(module);
+		return isServer ? List.of(serverFlags()) : List.of();
+	}
+
+	/**
+	 * Returns the option that gives a JVM the flags of the images and packages.
+	 * @return the option
+	 */
+	public static String serverFlags() {
+		return "-XX:Flags=" + Repository.root().resolve("src/server/src/packages/jvm.flags");
 	}
 
 	/**

@@ -55,6 +55,15 @@ final class LoadProcess implements AutoCloseable {
 		return Long.parseLong(answer());
 	}
 
+	/**
+	 * Acquires and releases a lock so many times, and returns the nanoseconds of the last
+	 * pair. With a {@code *} at the end of the name, each pair has a new lock.
+	 */
+	long timeLastPair(String lock, int pairs) throws Exception {
+		this.process.send("pairs " + lock + " " + pairs);
+		return Long.parseLong(answer());
+	}
+
 	/** Ends the warm-up. */
 	void forget() throws Exception {
 		this.process.send("forget");

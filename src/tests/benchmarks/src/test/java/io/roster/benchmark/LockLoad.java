@@ -41,6 +41,8 @@ final class LockLoad {
 	/** How long it took to create the client. Curator also connects in that time. */
 	private final long creationNanos;
 
+	private int nextLockNumber;
+
 	private LockLoad(String kind, String address) throws Exception {
 		// An application has started its logging before it creates a client.
 		LoggerFactory.getILoggerFactory();
@@ -52,9 +54,10 @@ final class LockLoad {
 	/**
 	 * Obeys {@code run <load> <milliseconds>}, answered with {@code ran} when it is done;
 	 * {@code first <lock>}, answered with the nanoseconds for creating the client and
-	 * acquiring the lock; {@code forget}, which ends the warm-up; and
-	 * {@code tell <load>}, answered with {@link Outcomes#toString()}. A load is written
-	 * as {@link Load#toString()}.
+	 * acquiring the lock; {@code pairs <lock> <count>}, answered with the nanoseconds of
+	 * the last pair; {@code forget}, which ends the warm-up; and {@code tell <load>},
+	 * answered with {@link Outcomes#toString()}. A load is written as
+	 * {@link Load#toString()}.
 	 * @param args {@code client}, {@code http}, {@code axios} or {@code java} and the
 	 * address of a lock service, {@code curator} and an ensemble, or {@code etcd} and the
 	 * addresses of its members; then, for TLS, the file with the certificate of the
@@ -99,6 +102,7 @@ final class LockLoad {
 				ChildProcess.say("ran");
 			}
 			case "first" -> ChildProcess.say(Long.toString(this.creationNanos + timeAcquire(words[1])));
+			case "pairs" -> ChildProcess.say(Long.toString(timeLastPair(words[1], Integer.parseInt(words[2]))));
 			case "forget" -> {
 				this.measured.clear();
 				ChildProcess.say("forgotten");
@@ -116,6 +120,20 @@ final class LockLoad {
 			pair.release();
 			return nanos;
 		}
+	}
+
+	private long timeLastPair(String lock, int pairs) throws Exception {
+		long nanos = 0;
+		for (int i = 0; i < pairs; i++) {
+			this.nextLockNumber++;
+			try (Pair pair = this.factory.create(lock.replace("*", "-" + this.nextLockNumber))) {
+				long start = System.nanoTime();
+				pair.acquire();
+				pair.release();
+				nanos = System.nanoTime() - start;
+			}
+		}
+		return nanos;
 	}
 
 	private Outcomes outcomes(Load load) {

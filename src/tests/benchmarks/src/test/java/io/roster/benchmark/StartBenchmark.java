@@ -13,6 +13,7 @@ import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.Java;
 import io.roster.acceptance.Repository;
+import io.roster.acceptance.RunningApplication;
 
 import static org.awaitility.Awaitility.await;
 
@@ -37,10 +38,12 @@ final class StartBenchmark {
 		complete(Repository.root().resolve("src/release/class-list").toString(), Java.executable(), jar, "classes.txt");
 		complete(script, "--prepare", Java.executable());
 		List<String> java = List.of(Java.executable(), "-Xmx256m", "-jar", jar);
+		List<String> unit = List.of(script, Java.executable(), "-Xmx256m", RunningApplication.serverFlags(), "-jar",
+				jar);
 		Starts packaged = new Starts(new Samples(), new Samples());
 		Starts plain = new Starts(new Samples(), new Samples());
 		for (int round = 0; round < rounds; round++) {
-			measure(Stream.concat(Stream.of(script), java.stream()).toList(), packaged);
+			measure(unit, packaged);
 			measure(java, plain);
 		}
 		report.times("start of roster.jar: CPU time", "packages", packaged.cpu(), "java -jar", plain.cpu());
