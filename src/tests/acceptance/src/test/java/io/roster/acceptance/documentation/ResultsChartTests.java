@@ -44,7 +44,8 @@ class ResultsChartTests {
 				new Bar("64 clients, 64 locks (Curator)", figure("64 clients, own locks, three", LOCK_RATIO_COLUMN)),
 				new Bar("64 clients, one lock (Curator)", figure("64 clients, one lock, three", LOCK_RATIO_COLUMN)),
 				new Bar("One client, one lock (Curator)", figure("1 client, three", LOCK_RATIO_COLUMN)),
-				new Bar("Five locks a second in new JVMs (Curator)", speedByTimes("a pair at 5 pairs/s"))));
+				new Bar("One lock name in new JVMs (Curator)", speedByTimes("a pair at 5 pairs/s, one name, in")),
+				new Bar("New lock names in new JVMs (Curator)", speedByTimes("a pair at 5 pairs/s, new names, in"))));
 		Path file = Repository.root().resolve("src/docs/images/measurements.svg");
 		if (Boolean.getBoolean("reference.write")) {
 			Files.writeString(file, chart);
