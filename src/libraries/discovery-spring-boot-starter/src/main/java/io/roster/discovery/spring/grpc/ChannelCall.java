@@ -11,15 +11,15 @@ import io.grpc.LoadBalancer.Subchannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.micrometer.observation.Observation;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Attempts.Place;
 import io.roster.discovery.balance.Call;
-import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.balance.Routing;
 import io.roster.discovery.lane.Baggage;
-import io.roster.discovery.spring.failover.RequestResult;
 import io.roster.discovery.spring.grpc.InstancePicker.Group;
 import io.roster.discovery.spring.loadbalancer.Attempt;
+import io.roster.discovery.spring.loadbalancer.RequestResult;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.cloud.client.ServiceInstance;

@@ -6,7 +6,7 @@ import io.grpc.ForwardingClientCallListener.SimpleForwardingClientCallListener;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.roster.discovery.balance.AttemptOutcome;
-import io.roster.discovery.spring.failover.RequestResult;
+import io.roster.discovery.spring.loadbalancer.RequestResult;
 
 /**
  * A {@link ClientCall} that reports the final result that the caller receives after

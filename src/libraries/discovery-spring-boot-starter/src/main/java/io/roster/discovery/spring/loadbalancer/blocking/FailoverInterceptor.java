@@ -4,10 +4,10 @@ import java.io.IOException;
 import java.net.URI;
 
 import io.roster.discovery.lane.Baggage;
-import io.roster.discovery.spring.failover.RequestWithHeaders;
 import io.roster.discovery.spring.lane.CurrentLane;
 import io.roster.discovery.spring.loadbalancer.Attempt;
 import io.roster.discovery.spring.loadbalancer.Failover;
+import io.roster.discovery.spring.loadbalancer.RequestWithHeaders;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;

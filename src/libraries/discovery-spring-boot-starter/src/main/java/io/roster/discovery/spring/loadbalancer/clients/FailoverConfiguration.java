@@ -5,9 +5,8 @@ import java.util.List;
 
 import feign.Client;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
-import io.roster.discovery.spring.failover.ClientDisconnectHandler;
-import io.roster.discovery.spring.failover.IgnoredRetryProperties;
 import io.roster.discovery.spring.lane.CurrentLane;
+import io.roster.discovery.spring.loadbalancer.ClientDisconnectHandler;
 import io.roster.discovery.spring.loadbalancer.Failover;
 import io.roster.discovery.spring.loadbalancer.GatewayAttempts;
 import io.roster.discovery.spring.loadbalancer.blocking.FailoverInterceptor;

@@ -3,7 +3,7 @@ package io.roster.discovery.spring.loadbalancer.redirect;
 import java.net.URI;
 import java.util.List;
 
-import io.roster.discovery.spring.failover.Addresses;
+import io.roster.discovery.spring.loadbalancer.Addresses;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;

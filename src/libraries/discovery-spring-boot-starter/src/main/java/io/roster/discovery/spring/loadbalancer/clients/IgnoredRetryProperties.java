@@ -1,4 +1,4 @@
-package io.roster.discovery.spring.failover;
+package io.roster.discovery.spring.loadbalancer.clients;
 
 import java.util.HashSet;
 import java.util.Map;
@@ -19,7 +19,7 @@ import org.springframework.boot.context.properties.source.IterableConfigurationP
 import org.springframework.core.env.Environment;
 
 /** Warns about the retry properties of Spring Cloud that the failover ignores. */
-public final class IgnoredRetryProperties {
+final class IgnoredRetryProperties {
 
 	private static final Logger logger = LoggerFactory.getLogger(IgnoredRetryProperties.class);
 
@@ -51,7 +51,7 @@ public final class IgnoredRetryProperties {
 	 * failover.
 	 * @param environment the application's properties
 	 */
-	public static void warn(Environment environment) {
+	static void warn(Environment environment) {
 		Set<String> ignored = new TreeSet<>();
 		Set<String> onlyForStatuses = new TreeSet<>();
 		for (ConfigurationPropertyName name : retryProperties(environment)) {

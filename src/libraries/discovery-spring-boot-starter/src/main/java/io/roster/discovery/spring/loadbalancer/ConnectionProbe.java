@@ -1,4 +1,4 @@
-package io.roster.discovery.spring.failover;
+package io.roster.discovery.spring.loadbalancer;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -11,7 +11,7 @@ import org.springframework.cloud.client.ServiceInstance;
 /**
  * Tests whether an instance accepts TCP connections.
  */
-public final class ConnectionProbe {
+final class ConnectionProbe {
 
 	private static final int TIMEOUT_MILLIS = 1_000;
 
@@ -23,7 +23,7 @@ public final class ConnectionProbe {
 	 * to one second.
 	 * @return {@code false} if the connection fails, or if there is no instance
 	 */
-	public static boolean canConnect(@Nullable ServiceInstance instance) {
+	static boolean canConnect(@Nullable ServiceInstance instance) {
 		if (instance == null) {
 			return false;
 		}

@@ -1,4 +1,4 @@
-package io.roster.discovery.spring.failover;
+package io.roster.discovery.spring.loadbalancer;
 
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;

@@ -1,4 +1,4 @@
-package io.roster.discovery.spring.failover;
+package io.roster.discovery.spring.loadbalancer;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpRequest;

@@ -1,4 +1,4 @@
-package io.roster.discovery.spring.failover;
+package io.roster.discovery.spring.loadbalancer.clients;
 
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
