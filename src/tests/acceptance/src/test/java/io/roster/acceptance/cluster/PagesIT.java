@@ -50,6 +50,8 @@ class PagesIT {
 
 	private static final PageCommands OPERATE = PageCommands.read("operate.md");
 
+	private static final PageCommands SET_UP = PageCommands.read("set-up-command.md");
+
 	private static final PageCommands BACKUP = PageCommands.read("backup.md");
 
 	private static final PageCommands RECOVER = PageCommands.read("recover.md");
@@ -239,7 +241,7 @@ class PagesIT {
 	void aLockIsTakenAwayFromAHolderThatHangs() {
 		Access access = Access.of(this.cluster);
 		assertThat(access.acquire(access.key("client"), "cluster-test-hangs", "10m")).isEqualTo(200);
-		String commands = String.join("\n", OPERATE.block("Look first", "ROSTER_KEY"),
+		String commands = String.join("\n", SET_UP.block("On Kubernetes", "ROSTER_KEY"),
 				OPERATE.block("RosterLongWaits", "roster locks"), OPERATE.block("RosterLongWaits", "--force"));
 		assertThat(this.operator.run(commands.replace("NAME", "cluster-test-hangs"))).containsSubsequence("HOLDER",
 				"cluster-test-hangs", "holds", "test: REVOKED", "test: RELEASED");
@@ -248,7 +250,7 @@ class PagesIT {
 	@Test
 	@Order(8)
 	void aLostMajorityIsRestoredFromABackup() {
-		String begin = "cd " + Operator.file("") + "\n" + OPERATE.block("Look first", "ROSTER_KEY");
+		String begin = "cd " + Operator.file("") + "\n" + SET_UP.block("On Kubernetes", "ROSTER_KEY");
 		this.operator.run(begin, "roster config set cluster-test kept before",
 				BACKUP.block("Back up", "roster backup -"), "mv roster-2*.snapshot BACKUP.snapshot",
 				"roster config set cluster-test kept after");
@@ -263,7 +265,7 @@ class PagesIT {
 	@Order(9)
 	void aLostNamespaceIsRebuiltFromTheFilesOfABackup() {
 		String heading = "In a new cluster or namespace";
-		String roster = OPERATE.block("Look first", "ROSTER_KEY");
+		String roster = SET_UP.block("On Kubernetes", "ROSTER_KEY");
 		String begin = "NS=%s; cd %s; ln -sfn %s helm".formatted(this.cluster.namespace(), Operator.file(""),
 				Repository.root().resolve("helm"));
 		String voting = KUBERNETES.block("Keep empty members from voting", "up");
