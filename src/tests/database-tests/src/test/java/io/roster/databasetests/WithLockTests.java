@@ -19,9 +19,12 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import javax.sql.DataSource;
+
 import io.micrometer.observation.ObservationRegistry;
 import io.r2dbc.spi.ConnectionFactories;
 import io.roster.fencing.FencedRow;
+import io.roster.fencing.FencingGuard;
 import io.roster.fencing.StaleTokenException;
 import io.roster.locks.Mode;
 import io.roster.locks.client.AcquireOptions;
@@ -39,6 +42,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.adapter.JdkFlowAdapter;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -47,8 +51,11 @@ import reactor.core.scheduler.Schedulers;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
 import org.springframework.transaction.reactive.TransactionalOperator;
+import org.springframework.transaction.support.TransactionCallback;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -217,6 +224,28 @@ class WithLockTests {
 		}).onErrorReturn(LeaseLostException.class, 0L).blockOptional(BOUND).orElseThrow();
 		assertThat(next.get(0)).succeedsWithin(BOUND);
 		assertThat(total()).isEqualTo(written + 1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { false, true })
+	void eachDatabaseWithATransactionIsFenced(boolean isStaleInSecond) throws IOException {
+		String name = "counter-" + this.id;
+		try (Database other = new Database(Database.Product.H2)) {
+			DataSource source = new DriverManagerDataSource(other.url());
+			JdbcTemplate second = new JdbcTemplate(source);
+			second.execute(FencingGuard.ddl());
+			TransactionTemplate outer = new TransactionTemplate(new DataSourceTransactionManager(source));
+			TransactionCallback<Long> call = (transaction) -> methods(one).fenced(this.id, HeldLock::fencingToken);
+
+			Long token = outer.execute(call);
+			String query = "select last_token from roster_fencing_token where resource = ?";
+			assertThat(jdbc(one).queryForList(query, Long.class, name)).containsExactly(token);
+			assertThat(second.queryForList(query, Long.class, name)).containsExactly(token);
+
+			JdbcTemplate ahead = isStaleInSecond ? second : jdbc(one);
+			ahead.update("update roster_fencing_token set last_token = ? where resource = ?", Long.MAX_VALUE, name);
+			assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> outer.execute(call));
+		}
 	}
 
 	@Test

@@ -86,10 +86,35 @@ class AdmissionRulesTests {
 				greetings.add(new Greeting(id, activity, data(word).content(), data(word).installation()));
 			}
 		}
-		Admission admission = rules(ownId, words.length).decide(data(words[ownId - 1]),
+		Admission admission = rules(ownId, words.length, 0).decide(data(words[ownId - 1]),
 				new Peers(greetings, earlierReleases, members.contains("old*"), undetermined), false);
 		String[] kindAndText = expected.split(": ");
 		assertThat(describe(admission)).startsWith(kindAndText[0]).contains(kindAndText);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, 1", "2, 2", "3, 2", "4, 3", "5, 3", "6, 4", "7, 4" })
+	void observersDoNotCountTowardsTheMajority(int voters, int majority) {
+		int observerId = voters + 1;
+		for (int running = 0; running <= voters; running++) {
+			String expected = (running >= majority) ? "vote" : "wait";
+			assertThat(decideWithTwoObservers(observerId, voters, running)).as("an observer, %d voters run", running)
+				.startsWith(expected);
+			for (int voterId = 1; voterId <= running; voterId++) {
+				assertThat(decideWithTwoObservers(voterId, voters, running)).as("a voter, %d voters run", running)
+					.startsWith(expected);
+			}
+		}
+	}
+
+	private static String decideWithTwoObservers(int memberId, int voters, int runningVoters) {
+		MemberData data = data("A");
+		List<Greeting> greetings = IntStream.rangeClosed(1, runningVoters)
+			.filter((id) -> id != memberId)
+			.mapToObj((id) -> new Greeting(id, Activity.RUNS, data.content(), data.installation()))
+			.toList();
+		Peers peers = new Peers(greetings, List.of(), false, List.of());
+		return describe(rules(memberId, voters, 2).decide(data, peers, false));
 	}
 
 	private static MemberData data(String word) {
@@ -100,10 +125,12 @@ class AdmissionRulesTests {
 		return new MemberData(Content.valueOf(name), 0, false);
 	}
 
-	private static AdmissionRules rules(int memberId, int members) {
-		List<ServerEntry> servers = IntStream.rangeClosed(1, members)
-			.mapToObj((id) -> ServerEntry.parse(id, "host" + id + ":2888:3888;2181"))
-			.toList();
+	private static AdmissionRules rules(int memberId, int voters, int observers) {
+		List<ServerEntry> servers = new ArrayList<>();
+		for (int id = 1; id <= voters + observers; id++) {
+			String role = (id <= voters) ? "participant" : "observer";
+			servers.add(ServerEntry.parse(id, "host" + id + ":2888:3888:" + role + ";2181"));
+		}
 		InstallationMarks marks = new InstallationMarks("/root", (path, hasData) -> false);
 		return new AdmissionRules(memberId, servers, new DataFolder(Path.of("/data/version-2"), servers, marks));
 	}

@@ -26,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -190,6 +191,24 @@ class FloorKeeperTests {
 		replica.release("lock", this.holder);
 		start();
 		awaitBases(1);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "true, true, 3", "true, false, 3", "false, true, 2", "false, false, 1" })
+	void theOldestLeaseDecidesWhichBasesAreKept(boolean keepsOlder, boolean keepsNewer, int bases) throws Exception {
+		UUID newer = UUID.randomUUID();
+		TestReplica first = start();
+		first.held("older", this.holder);
+		TestReplica second = start();
+		second.held("newer", newer);
+		if (!keepsOlder) {
+			first.release("older", this.holder);
+		}
+		if (!keepsNewer) {
+			second.release("newer", newer);
+		}
+		start();
+		awaitBases(bases);
 	}
 
 	@Test

@@ -1,5 +1,8 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
 import java.net.SocketTimeoutException;
 import java.net.URI;
 import java.util.ArrayList;
@@ -8,6 +11,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
+import io.roster.discovery.balance.AttemptOutcome;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.balance.Candidate;
 import io.roster.discovery.balance.LeastRequests;
@@ -16,10 +20,13 @@ import io.roster.discovery.spring.Peer;
 import io.roster.discovery.spring.ScriptedPeer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
 import org.springframework.cloud.client.ServiceInstance;
+import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties.Retry;
 import org.springframework.core.NestedExceptionUtils;
 import org.springframework.http.HttpMethod;
 import org.springframework.http.client.reactive.ClientHttpConnector;
@@ -84,6 +91,68 @@ class AttemptTests {
 	@Test
 	void aResponseThatNoExchangeHasReportedDoesNotCountAgainstTheInstance() {
 		assertThat(isEjectedFor((attempt) -> attempt.recordCompletion(500, null))).isFalse();
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			GET     | REFUSED NOT_PROCESSED DROPPED UPLOAD_DROPPED
+			HEAD    | REFUSED NOT_PROCESSED DROPPED UPLOAD_DROPPED
+			OPTIONS | REFUSED NOT_PROCESSED DROPPED UPLOAD_DROPPED
+			TRACE   | REFUSED NOT_PROCESSED DROPPED UPLOAD_DROPPED
+			PUT     | REFUSED NOT_PROCESSED DROPPED UPLOAD_DROPPED
+			DELETE  | REFUSED NOT_PROCESSED DROPPED UPLOAD_DROPPED
+			POST    | REFUSED NOT_PROCESSED
+			PATCH   | REFUSED NOT_PROCESSED
+			CONNECT | REFUSED NOT_PROCESSED
+			CUSTOM  | REFUSED NOT_PROCESSED
+			""")
+	void theMethodAndTheOutcomeDecideWhetherARequestIsRetried(String method, String retriedOutcomes) {
+		assertThat(AttemptOutcome.values()).filteredOn((outcome) -> isRetried(HttpMethod.valueOf(method), outcome))
+			.extracting(AttemptOutcome::name)
+			.containsExactlyInAnyOrder(retriedOutcomes.split(" "));
+	}
+
+	/** An interceptor may send the request twice within one attempt. */
+	@ParameterizedTest
+	@EnumSource
+	void aRequestIsRetriedOnlyIfEachExchangeOfTheAttemptAllowsIt(AttemptOutcome first) {
+		for (HttpMethod method : HttpMethod.values()) {
+			for (AttemptOutcome second : AttemptOutcome.values()) {
+				assertThat(isRetried(method, first, second)).as("%s after %s and %s", method, first, second)
+					.isEqualTo(isRetried(method, first) && isRetried(method, second));
+			}
+		}
+	}
+
+	private static boolean isRetried(HttpMethod method, AttemptOutcome... exchanges) {
+		try (Attempt attempt = new Failover(2, (service) -> null).firstAttempt(method, null)) {
+			for (AttemptOutcome outcome : exchanges) {
+				exchangeWith(outcome).accept(attempt);
+			}
+			return attempt.next(new IOException("The call failed"), new Retry()) != null;
+		}
+	}
+
+	private static Consumer<Attempt> exchangeWith(AttemptOutcome outcome) {
+		return switch (outcome) {
+			case REFUSED -> failure(new ConnectException(), 0);
+			case NOT_PROCESSED -> failure(new IOException("request not processed by peer"), 0);
+			case DROPPED -> failure(new EOFException(), 0);
+			case UPLOAD_DROPPED -> failure(new EOFException(), 1_000_000);
+			case UNKNOWN -> failure(new IllegalStateException(), 0);
+			case CANCELLED -> failure(new InterruptedException(), 0);
+			case FAILED -> failure(new SocketTimeoutException("Read timed out"), 0);
+			case OVERLOADED -> (attempt) -> attempt.recordResponse(429);
+			case REJECTED -> (attempt) -> attempt.recordResponse(404);
+			case ANSWERED -> (attempt) -> attempt.recordResponse(200);
+		};
+	}
+
+	private static Consumer<Attempt> failure(Exception cause, long bodyBytes) {
+		return (attempt) -> {
+			attempt.recordBodyLength(bodyBytes);
+			attempt.recordFailure(cause);
+		};
 	}
 
 	static Stream<ClientHttpConnector> connectors() {
