@@ -47,23 +47,16 @@ class ConsoleFilesTests {
 
 	@Test
 	void everyMessageIsThereInBothLanguages() {
-		for (String source : sources()) {
-			String[] languages = source.split("\\bzh: \\{", 2);
-			if (languages.length == 2) {
-				assertThat(all(DEFINED, "{ " + languages[1])).as(source)
-					.containsAll(all(DEFINED, languages[0]).filter((key) -> !key.endsWith(".one"))
-						.collect(Collectors.toSet()));
-			}
-		}
+		assertThat(messages()).isNotEmpty().allSatisfy((file) -> {
+			List<String> needed = file.english().stream().filter((key) -> !key.endsWith(".one")).toList();
+			assertThat(needed).isSubsetOf(file.chinese());
+		});
 	}
 
 	/** All files share the keys, so a second definition would replace the first one. */
 	@Test
 	void noMessageIsDefinedTwice() {
-		assertThat(sources().stream()
-			.map((source) -> source.split("\\bzh: \\{", 2))
-			.filter((languages) -> languages.length == 2)
-			.flatMap((languages) -> all(DEFINED, languages[0]))).doesNotHaveDuplicates();
+		assertThat(messages().stream().flatMap((file) -> file.english().stream())).doesNotHaveDuplicates();
 	}
 
 	@Test
@@ -82,6 +75,10 @@ class ConsoleFilesTests {
 		return pattern.matcher(text).results().map((found) -> found.group(1));
 	}
 
+	private static List<MessageKeys> messages() {
+		return sources().stream().filter((source) -> source.contains("addMessages(")).map(MessageKeys::of).toList();
+	}
+
 	private static List<String> sources() {
 		try (Stream<Path> files = Files.walk(ROOT.resolve("assets"))) {
 			return files.filter((file) -> file.toString().endsWith(".js")).map(ConsoleFilesTests::read).toList();
@@ -98,6 +95,17 @@ class ConsoleFilesTests {
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
 		}
+	}
+
+	private record MessageKeys(List<String> english, List<String> chinese) {
+
+		static MessageKeys of(String source) {
+			int chineseStart = source.lastIndexOf("zh: {");
+			assertThat(chineseStart).as("the Chinese messages of %s", source).isNotNegative();
+			return new MessageKeys(all(DEFINED, source.substring(0, chineseStart)).toList(),
+					all(DEFINED, source.substring(chineseStart)).toList());
+		}
+
 	}
 
 }

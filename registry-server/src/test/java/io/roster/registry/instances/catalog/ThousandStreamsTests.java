@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * As many readers as one replica is to serve, each on a connection of its own; the test
@@ -42,7 +43,10 @@ class ThousandStreamsTests extends AbstractRegistryTests {
 			readUntil(selector, readers, (reader) -> reader.has("event:snapshot"));
 			String id = this.nodes.add("thousand", 9001);
 			readUntil(selector, readers, (reader) -> reader.has("event:added") && reader.has(id));
-			assertThat(this.api.get("/actuator/prometheus").body()).contains("roster_streams_open 1");
+			// The streams of an earlier test may still be closing.
+			await().atMost(BOUND)
+				.untilAsserted(() -> assertThat(this.api.get("/actuator/prometheus").body().lines())
+					.contains("roster_streams_open " + STREAMS + ".0"));
 		}
 		finally {
 			for (Reader reader : readers) {

@@ -78,6 +78,8 @@ class ExpiryTests extends AbstractReplicasTests {
 
 	@Test
 	void aLeaseLivesForItsTtlAndNotLonger() throws Exception {
+		this.a.time.stop();
+		this.b.time.stop();
 		this.a.held(this.lock, this.lease);
 		this.b.awaitPlaces(this.lock, 1);
 		this.a.time.advance(Duration.ofSeconds(24));

@@ -11,12 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.atomic.AtomicBoolean;
 
+import com.sun.management.ThreadMXBean;
 import io.roster.coordination.Subscription;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.LockKind;
+import io.roster.locks.Place;
 import io.roster.locks.QueueEvent;
 import io.roster.locks.contract.Results;
 import org.awaitility.Awaitility;
@@ -33,73 +34,66 @@ class LongQueuesTests extends AbstractReplicasTests {
 
 	private static final int HOLDERS = 3_000;
 
-	private static final int LOOKERS = 4;
-
 	private static final int READERS = 300;
 
-	/** Each took seconds where each place was compared with all before it. */
-	private static final int RENEWALS = 10;
-
+	/** A view that needed the serial executor would delay renewals. */
 	@Test
-	void viewsOfALongQueueDoNotDelayRenewals() throws Exception {
-		UUID lease = holdAll();
-		AtomicBoolean over = new AtomicBoolean();
-		ExecutorService lookers = Executors.newFixedThreadPool(LOOKERS);
+	void aViewIsBuiltWhileTheSerialExecutorIsBusy() throws Exception {
+		holdAll();
+		// The first view may have to read nodes.
+		TestReplica.get(this.a.locks.view(this.lock));
+		CompletableFuture<Boolean> busy = new CompletableFuture<>();
+		CompletableFuture<Boolean> finished = new CompletableFuture<>();
+		ExecutorService threads = Executors.newCachedThreadPool();
 		try {
-			List<CompletableFuture<Void>> looking = new ArrayList<>();
-			for (int i = 0; i < LOOKERS; i++) {
-				looking.add(CompletableFuture.runAsync(() -> {
-					while (!over.get()) {
-						this.a.locks.view(this.lock).join();
-						this.a.locks.view(this.lock, 1).join();
-						this.a.acquire(this.lock, UUID.randomUUID(), Duration.ZERO).join();
-					}
-				}, lookers));
+			threads.execute(() -> this.a.locks.replica().executor.execute(() -> {
+				busy.complete(true);
+				finished.join();
+			}));
+			TestReplica.get(busy);
+			for (int limit : List.of(1, HOLDERS)) {
+				CompletableFuture<List<Place>> holders = CompletableFuture
+					.supplyAsync(() -> List.copyOf(this.a.locks.view(this.lock, limit).join().holders()), threads);
+				assertThat(TestReplica.get(holders)).hasSize(limit);
 			}
-			List<Duration> renewals = new ArrayList<>();
-			for (int i = 0; i < RENEWALS; i++) {
-				long start = System.nanoTime();
-				Results.renewed(this.a.renew(this.lock, lease, null));
-				renewals.add(Duration.ofNanos(System.nanoTime() - start));
-			}
-			// The median, because the machine may stand still during one of them.
-			assertThat(renewals.stream().sorted().toList().get(RENEWALS / 2)).isLessThan(Duration.ofSeconds(1));
-			assertThat(looking).noneMatch(CompletableFuture::isDone);
 		}
 		finally {
-			over.set(true);
-			lookers.shutdown();
+			finished.complete(true);
+			threads.shutdown();
 		}
 	}
 
-	/** Each snapshot took a millisecond of the serial executor, and a megabyte. */
+	/** The serial executor builds a refusal, so its size must not grow with the queue. */
 	@Test
-	void readersOfAStreamDelayNoLeaseAndKeepNoCopyOfTheQueue() throws Exception {
+	void aRefusalListsOnlyTheFirstHolders() throws Exception {
+		holdAll();
+		AcquireResult result = TestReplica.get(this.a.acquire(this.lock, UUID.randomUUID(), Duration.ZERO));
+		assertThat(result).isInstanceOfSatisfying(AcquireResult.Refused.class, (refused) -> {
+			assertThat(refused.holders()).hasSize(AcquireResult.Refused.MOST_HOLDERS);
+			assertThat(refused.holderCount()).isEqualTo(HOLDERS);
+		});
+	}
+
+	/**
+	 * The serial executor runs a subscription on the calling thread. Unlike elapsed time,
+	 * the memory that this thread allocates does not depend on the load of the machine.
+	 */
+	@Test
+	void readersOfAStreamDoNotCopyTheQueue() throws Exception {
 		UUID lease = holdAll();
-		long begin = System.nanoTime();
-		for (int i = 0; i < READERS; i++) {
-			TestReplica.get(this.a.locks.view(this.lock));
-		}
-		Duration looks = Duration.ofNanos(System.nanoTime() - begin);
 		Queue<QueueEvent> unread = new ConcurrentLinkedQueue<>();
 		List<Subscription> readers = new ArrayList<>();
 		MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
 		memory.gc();
 		long before = memory.getHeapMemoryUsage().getUsed();
-		Duration delay = looks;
-		// Again, if the machine has stood still.
-		for (int tries = 0; tries < 5 && delay.compareTo(looks.dividedBy(2)) >= 0; tries++) {
-			readers.forEach(Subscription::close);
-			readers.clear();
-			unread.clear();
-			long start = System.nanoTime();
-			for (int i = 0; i < READERS; i++) {
-				readers.add(this.a.locks.watch(this.lock, null, unread::add));
-			}
-			Results.renewed(this.a.renew(this.lock, lease, null));
-			delay = Duration.ofNanos(System.nanoTime() - start);
+		ThreadMXBean threads = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+		long allocatedBefore = threads.getCurrentThreadAllocatedBytes();
+		for (int i = 0; i < READERS; i++) {
+			readers.add(this.a.locks.watch(this.lock, null, unread::add));
 		}
-		assertThat(delay).isLessThan(looks.dividedBy(2));
+		long bytesPerReader = (threads.getCurrentThreadAllocatedBytes() - allocatedBefore) / READERS;
+		assertThat(bytesPerReader).as("less than one reference for each holder").isBetween(1L, 4L * HOLDERS);
+		Results.renewed(this.a.renew(this.lock, lease, null));
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> unread.size() >= READERS);
 		memory.gc();
 		assertThat(memory.getHeapMemoryUsage().getUsed() - before).isLessThan(40_000_000);

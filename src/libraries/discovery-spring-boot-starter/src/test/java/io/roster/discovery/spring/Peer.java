@@ -48,11 +48,6 @@ public interface Peer extends AutoCloseable {
 		return new Dropping(0);
 	}
 
-	/** Answers one request of a connection, and drops the next. */
-	public static Dropping droppingAfterOne() {
-		return new Dropping(1);
-	}
-
 	/**
 	 * Answers each request with its port in one piece, so that there is no half answer.
 	 */

@@ -5,11 +5,14 @@ import java.net.Socket;
 import java.nio.channels.SocketChannel;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
 import io.netty.handler.timeout.ReadTimeoutException;
 import io.roster.discovery.balance.AttemptOutcome;
+import io.roster.discovery.spring.HttpMessage;
 import io.roster.discovery.spring.Peer;
+import io.roster.discovery.spring.ScriptedPeer;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -40,17 +43,22 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 class ConnectionFailureOfClientsTests {
 
 	/**
-	 * A client that tries a kept connection's request again by itself may never fail.
+	 * The server answers only its first request, so a client's own retry fails, too.
 	 */
 	@ParameterizedTest
 	@MethodSource("clients")
 	void aPooledConnectionThatTheServerClosesCountsAsDropped(Client client) {
-		try (Peer peer = Peer.droppingAfterOne()) {
+		AtomicBoolean isFirst = new AtomicBoolean(true);
+		ScriptedPeer.Script answerOnce = (request, answer) -> {
+			if (isFirst.getAndSet(false)) {
+				answer.write("HTTP/1.1 200 OK\r\nContent-Length: 0\r\n\r\n");
+				HttpMessage.read(answer.connection().getInputStream());
+			}
+		};
+		try (Peer peer = new ScriptedPeer(answerOnce)) {
 			client.post(peer.port());
 			Throwable failure = catchThrowable(() -> client.post(peer.port()));
-			if (failure != null) {
-				assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(AttemptOutcome.DROPPED);
-			}
+			assertThat(ConnectionFailure.of(failure)).as("%s", failure).isEqualTo(AttemptOutcome.DROPPED);
 		}
 	}
 
