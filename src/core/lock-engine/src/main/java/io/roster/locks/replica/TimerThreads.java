@@ -39,6 +39,8 @@ final class TimerThreads implements AutoCloseable {
 
 	private final AtomicBoolean isTickScheduled = new AtomicBoolean();
 
+	private final AtomicBoolean isTicking = new AtomicBoolean();
+
 	/**
 	 * The time of the last tick, from {@link System#nanoTime()} rather than the replica's
 	 * clock.
@@ -70,8 +72,18 @@ final class TimerThreads implements AutoCloseable {
 	}
 
 	private void tick() {
-		this.replica.tick();
-		this.lastTick = System.nanoTime();
+		if (!this.isTicking.compareAndSet(false, true)) {
+			// A tick on the second thread would hide that the first tick is stuck.
+			scheduleTick();
+			return;
+		}
+		try {
+			this.replica.tick();
+			this.lastTick = System.nanoTime();
+		}
+		finally {
+			this.isTicking.set(false);
+		}
 	}
 
 	/**
