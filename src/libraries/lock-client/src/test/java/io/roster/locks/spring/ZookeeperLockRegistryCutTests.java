@@ -6,8 +6,11 @@ import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
@@ -22,7 +25,10 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.core.task.support.TaskExecutorAdapter;
 import org.springframework.dao.CannotAcquireLockException;
 import org.springframework.integration.leader.DefaultCandidate;
@@ -114,6 +120,18 @@ class ZookeeperLockRegistryCutTests {
 		assertThat(queueLength()).isZero();
 	}
 
+	/** A leader must step down before its session of ten seconds expires. */
+	@ParameterizedTest
+	@CsvSource({ "0, 3333", "3000, 3333", "4000, 4000", "20000, 20000" })
+	void reentryWaitsForAThirdOfTheSessionOrTheGivenTime(long givenMillis, long expectedMillis) throws Exception {
+		TimeoutRecorder checks = new TimeoutRecorder();
+		this.proxied.registry.setMutexTaskExecutor(checks);
+		Lock lock = this.proxied.lock();
+		lock.lock();
+		assertThat(lock.tryLock(givenMillis, TimeUnit.MILLISECONDS)).isTrue();
+		assertThat(checks.timeoutsMillis).containsExactly(expectedMillis);
+	}
+
 	@Test
 	void tryLockWithoutAConnectionReturnsFalse() throws Exception {
 		this.proxy.cut();
@@ -155,6 +173,33 @@ class ZookeeperLockRegistryCutTests {
 
 	private static void await(Callable<Boolean> condition) {
 		Awaitility.await().atMost(BOUND).until(condition);
+	}
+
+	/** Runs each task at once, and records how long its caller would have waited. */
+	private static final class TimeoutRecorder implements AsyncTaskExecutor {
+
+		private final List<Long> timeoutsMillis = new CopyOnWriteArrayList<>();
+
+		@Override
+		public void execute(Runnable task) {
+			task.run();
+		}
+
+		@Override
+		public <T> Future<T> submit(Callable<T> task) {
+			FutureTask<T> future = new FutureTask<>(task) {
+
+				@Override
+				public T get(long timeout, TimeUnit unit) throws InterruptedException, ExecutionException {
+					TimeoutRecorder.this.timeoutsMillis.add(unit.toMillis(timeout));
+					return get();
+				}
+
+			};
+			execute(future);
+			return future;
+		}
+
 	}
 
 	private static final class Application {
