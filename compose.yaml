@@ -13,6 +13,8 @@ x-member: &member
     ZOO_DATA_LOG_DIR: /data
     ZOO_4LW_COMMANDS_WHITELIST: srvr,conf
     ZOO_ADMINSERVER_ENABLED: "false"
+    # A member that is far behind gets a snapshot, because the leader's log on disk can have gaps (ZOOKEEPER-2846).
+    ZOO_CFG_EXTRA: snapshotSizeFactor=-1
     ZK_SERVER_HEAP: "128"
 
 x-application-environment: &application-environment

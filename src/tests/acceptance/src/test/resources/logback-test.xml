@@ -5,7 +5,7 @@
     </encoder>
   </appender>
   <!-- Members that are stopped and connections that are cut are what these tests are about. -->
-  <logger name="org.apache.zookeeper" level="off"/>
+  <logger name="org.apache.zookeeper" level="${acceptance.zookeeper-log:-off}"/>
   <logger name="org.apache.curator" level="off"/>
   <!-- Clients of a lock service under faults tell of each. -->
   <logger name="io.roster.locks.client" level="error"/>

@@ -6,6 +6,7 @@ import java.util.function.Consumer;
 
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.server.ServerCnxnFactory;
+import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.apache.zookeeper.util.ServiceUtils;
@@ -17,8 +18,8 @@ import org.slf4j.LoggerFactory;
  * system properties and static fields. These include the handling of exit requests, the
  * maximum request size, and the state of the configuration parser.
  * <p>
- * Each setting is either documented by ZooKeeper or is its hook for embedded servers.
- * None of them affects the consensus protocol.
+ * Each setting is either a system property of ZooKeeper or its hook for embedded servers.
+ * None of them affects elections or commits.
  */
 final class SharedJvm {
 
@@ -49,6 +50,9 @@ final class SharedJvm {
 		system.putIfAbsent(QUOTA_PROPERTY, "true");
 		// The default of 0 is unlimited, too, but ZooKeeper warns about it.
 		system.putIfAbsent(CONNECTION_LIMIT_PROPERTY, String.valueOf(Integer.MAX_VALUE));
+		// A leader must not serve a follower from its log on disk, which lacks the writes
+		// that came with a snapshot. The follower would miss them (ZOOKEEPER-2846).
+		system.putIfAbsent(ZKDatabase.SNAPSHOT_SIZE_FACTOR, "-1");
 		system.putIfAbsent(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
 	}
 
@@ -58,9 +62,9 @@ final class SharedJvm {
 	/**
 	 * Triggers the static initializer, which applies the settings once. It intercepts
 	 * ZooKeeper's exit requests and raises the request size limit. Unless configured
-	 * otherwise, it also keeps unused containers, enforces quotas and selects
-	 * {@link MemberConnections}. Call this method before any class of ZooKeeper reads
-	 * data.
+	 * otherwise, it also keeps unused containers, enforces quotas, sends snapshots to
+	 * members that are far behind, and selects {@link MemberConnections}. Call this
+	 * method before any class of ZooKeeper reads data.
 	 */
 	static void initialize() {
 		// The static initializer does the work.

@@ -54,7 +54,8 @@ final class MemberProcesses implements AutoCloseable {
 	synchronized void start(int id) {
 		List<String> command = new ArrayList<>(this.hosts.get(id - 1).command());
 		command.addAll(List.of(Java.executable(), "-Djava.net.preferIPv4Stack=true", "-XX:TieredStopAtLevel=1",
-				"-Xmx128m", "-classpath", System.getProperty("java.class.path"), MemberProcess.class.getName()));
+				"-Xmx128m", "-Dacceptance.zookeeper-log=info", "-classpath", System.getProperty("java.class.path"),
+				MemberProcess.class.getName()));
 		try {
 			command.addAll(List.of(configuration(id).toString(), Integer.toString(id)));
 			Path log = this.folder.resolve("member-" + id + ".log");
