@@ -24,7 +24,11 @@ public record Run(int code, String out, String err) {
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		int code = Roster.run(new Terminal(out, err), args);
-		return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
+		return new Run(code, text(out), text(err));
+	}
+
+	private static String text(ByteArrayOutputStream output) {
+		return output.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
 	}
 
 	/** The lines of a run that must have succeeded. */

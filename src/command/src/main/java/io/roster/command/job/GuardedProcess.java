@@ -1,6 +1,8 @@
 package io.roster.command.job;
 
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -104,6 +106,19 @@ public final class GuardedProcess {
 		builder.environment().put("ROSTER_FENCING_TOKEN", Long.toString(held.fencingToken()));
 		this.watchdog = new Watchdog(this.processes.markPattern(), this.heartbeatTimeout, this.grace);
 		this.command = this.processes.start(builder);
+	}
+
+	/**
+	 * Checks that this system can guard a job.
+	 * @throws Failure if {@code /proc} or a program of util-linux is missing
+	 */
+	public static void requireSupportedSystem() {
+		for (String file : List.of("/proc/self/stat", JobProcesses.PRLIMIT, Watchdog.SETSID)) {
+			if (!Files.exists(Path.of(file))) {
+				throw new Failure(Failure.REFUSED,
+						"a command under a lock needs Linux with util-linux, but " + file + " is missing");
+			}
+		}
 	}
 
 	/**

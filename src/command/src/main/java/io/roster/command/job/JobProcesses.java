@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class JobProcesses {
 
-	private static final String PRLIMIT = "/usr/bin/prlimit";
+	static final String PRLIMIT = "/usr/bin/prlimit";
 
 	private static final String VARIABLE = "ROSTER_JOB_";
 

@@ -12,6 +12,8 @@ import java.time.Duration;
  */
 final class Watchdog implements AutoCloseable {
 
+	static final String SETSID = "/usr/bin/setsid";
+
 	/**
 	 * The shell script. Its arguments are the pattern of the job's mark, and the
 	 * heartbeat timeout and grace period in seconds. The mark is a random number that the
@@ -50,7 +52,7 @@ final class Watchdog implements AutoCloseable {
 	 * @param grace the time between SIGTERM and SIGKILL, in whole seconds
 	 */
 	Watchdog(String markPattern, Duration heartbeatTimeout, Duration grace) throws IOException {
-		ProcessBuilder builder = new ProcessBuilder("/usr/bin/setsid", "/bin/sh", "-c", SCRIPT, markPattern,
+		ProcessBuilder builder = new ProcessBuilder(SETSID, "/bin/sh", "-c", SCRIPT, markPattern,
 				Long.toString(heartbeatTimeout.toSeconds()), Long.toString(grace.toSeconds()))
 			.redirectError(ProcessBuilder.Redirect.DISCARD);
 		builder.environment().clear();

@@ -110,6 +110,7 @@ public final class LockCommand extends Subcommand implements Callable<Integer> {
 		if (this.keep != null && this.keep.compareTo(this.ttl) > 0) {
 			throw new Failure(Failure.USAGE, "--keep cannot be longer than --ttl");
 		}
+		GuardedProcess.requireSupportedSystem();
 		List<URI> urls = findLockServices();
 		LockClientBuilder builder = LockClient.builder().urls(urls).bearerToken(roster().server()::key);
 		TrustedCertificates trusted = roster().server().loadTrustedCertificates(urls);

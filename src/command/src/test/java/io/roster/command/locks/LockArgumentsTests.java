@@ -2,6 +2,7 @@ package io.roster.command.locks;
 
 import io.roster.command.Run;
 import io.roster.command.StubServer;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,7 +30,9 @@ class LockArgumentsTests {
 			"lock a expr -1 + 2", "lock a -- git log -- file" })
 	void anUnambiguousCommandIsAccepted(String line) {
 		this.server.answer("GET /locks?limit=1", 400, "{'detail':'the call has arrived'}");
-		assertThat(this.server.run(line.split(" ")).err()).contains("the call has arrived");
+		// Other systems are rejected after the arguments, and before the first call.
+		String expected = OS.LINUX.isCurrentOs() ? "the call has arrived" : "needs Linux with util-linux";
+		assertThat(this.server.run(line.split(" ")).err()).contains(expected);
 	}
 
 }
