@@ -25,6 +25,12 @@ final class DataDirectory implements AutoCloseable {
 
 	static final String LOCK_FILE = "roster-member.lock";
 
+	/**
+	 * The byte of the lock file that is locked. It lies far beyond the content, because
+	 * Windows lets no other process read a locked range.
+	 */
+	private static final long LOCKED_BYTE = 1L << 30;
+
 	private static final Logger log = LoggerFactory.getLogger(DataDirectory.class);
 
 	/**
@@ -127,7 +133,7 @@ final class DataDirectory implements AutoCloseable {
 			FileChannel channel = FileChannel.open(directory.resolve(LOCK_FILE), StandardOpenOption.CREATE,
 					StandardOpenOption.READ, StandardOpenOption.WRITE);
 			try {
-				if (channel.tryLock() == null) {
+				if (channel.tryLock(LOCKED_BYTE, 1, false) == null) {
 					throw inUseException(directory, "by the process with pid " + readHolderPid(channel));
 				}
 				channel.truncate(0).write(StandardCharsets.UTF_8.encode(ProcessHandle.current().pid() + "\n"), 0);
