@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
 
@@ -86,11 +87,10 @@ final class MemberPorts {
 	 * known.
 	 */
 	static MemberStartException translateBindFailure(String portDescription, MemberAddress address, BindException ex) {
-		String message = String.valueOf(ex.getMessage());
-		if (message.contains("assign requested address")) {
+		if (!isOfThisHost(address)) {
 			return unusableAddressException(portDescription, address, "it is not an address of this host", ex);
 		}
-		if (message.contains("ermission denied")) {
+		if (String.valueOf(ex.getMessage()).contains("ermission denied")) {
 			return unusableAddressException(portDescription, address,
 					"ports below 1024 need a privilege that this user lacks", ex);
 		}
@@ -99,6 +99,17 @@ final class MemberPorts {
 				"Port " + address.port() + ", the " + portDescription + " at " + address + ", is in use" + holder
 						+ ": stop what listens there, or give this member another port",
 				ex);
+	}
+
+	/** The message of a bind failure cannot be used, because the system translates it. */
+	private static boolean isOfThisHost(MemberAddress address) {
+		try (Socket socket = new Socket()) {
+			socket.bind(new InetSocketAddress(address.resolve().getAddress(), 0));
+			return true;
+		}
+		catch (IOException ex) {
+			return false;
+		}
 	}
 
 	private static MemberStartException unusableAddressException(String portDescription, MemberAddress address,

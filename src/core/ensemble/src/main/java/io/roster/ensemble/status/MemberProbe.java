@@ -35,7 +35,8 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 	 * Matches the messages of a closed connection, for which Java has no specific
 	 * exception type.
 	 */
-	private static final Pattern CLOSED = Pattern.compile("Connection reset|Broken pipe");
+	private static final Pattern CLOSED = Pattern
+		.compile("Connection reset|Broken pipe|connection was (aborted|forcibly closed)");
 
 	private static final int MAX_TEXT = 1_000;
 
@@ -117,7 +118,10 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 			return MemberStatus.UNTRUSTED;
 		}
 		String message = String.valueOf(ex.getMessage());
-		if (ex instanceof ConnectException && message.contains("refused")) {
+		// The system translates "Connection refused". Its own connect timeout is the
+		// other
+		// cause of this exception, and is longer than the usual deadlines.
+		if (ex instanceof ConnectException && !message.contains("timed out")) {
 			return MemberStatus.REFUSING;
 		}
 		boolean isClosed = ex.getCause() instanceof EOFException || CLOSED.matcher(message).find();
