@@ -2,7 +2,8 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -66,9 +67,19 @@ public record PortHolder(long pid, String command) {
 	 * @return whether the port is currently free
 	 */
 	public static boolean isFree(int port) {
-		try (ServerSocket socket = new ServerSocket()) {
+		// macOS binds one address even while another socket listens on all addresses.
+		boolean isMac = System.getProperty("os.name", "").startsWith("Mac");
+		if (isMac && !canBind(new InetSocketAddress(port))) {
+			return false;
+		}
+		return canBind(new MemberAddress(MemberAddress.LOOPBACK, port).resolve());
+	}
+
+	private static boolean canBind(InetSocketAddress address) {
+		// A listening socket would make a desktop firewall ask the user.
+		try (Socket socket = new Socket()) {
 			socket.setReuseAddress(true);
-			socket.bind(new MemberAddress(MemberAddress.LOOPBACK, port).resolve());
+			socket.bind(address);
 			return true;
 		}
 		catch (IOException ex) {
