@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.regex.Pattern;
 
 import javax.net.ssl.SSLContext;
 
@@ -25,7 +26,7 @@ public record EnsembleSettings(List<MemberSettings> members) {
 	/**
 	 * The subfolder of the configured directories in which ZooKeeper stores its files.
 	 */
-	private static final String VERSION_FOLDER = "/version-2";
+	private static final Pattern VERSION_FOLDER = Pattern.compile("[/\\\\]version-2$");
 
 	public EnsembleSettings {
 		members = List.copyOf(members);
@@ -83,20 +84,13 @@ public record EnsembleSettings(List<MemberSettings> members) {
 				servers.put(Integer.parseInt(name.substring(SERVER.length())), value);
 			}
 			else if (name.endsWith("Dir")) {
-				values.put(name, stripVersionFolder(value));
+				values.put(name, VERSION_FOLDER.matcher(value).replaceFirst(""));
 			}
 			else {
 				values.put(name, value);
 			}
 		});
 		return new MemberSettings(member.id(), member.address(), !values.isEmpty(), values, servers);
-	}
-
-	private static String stripVersionFolder(String folder) {
-		if (folder.endsWith(VERSION_FOLDER)) {
-			return folder.substring(0, folder.length() - VERSION_FOLDER.length());
-		}
-		return folder;
 	}
 
 }

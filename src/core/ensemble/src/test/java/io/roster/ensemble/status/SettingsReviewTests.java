@@ -40,6 +40,13 @@ class SettingsReviewTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "/data/version-2, /data", "C:\\data\\version-2, C:\\data", "/version-2/data, /version-2/data" })
+	void aDirectoryIsShownAsItWasConfigured(String reported, String configured) {
+		MemberSettings settings = EnsembleSettings.parse(status(1).members().get(0), "dataDir=" + reported);
+		assertThat(settings.value("dataDir")).isEqualTo(configured);
+	}
+
 	@Test
 	void soundSettingsHaveNoWarning() {
 		assertThat(codes(status(3), settings(3), TEN, 1)).isEmpty();
