@@ -28,7 +28,7 @@ class ClassArchiveTests {
 		Path archive = folder.program(UnpackedJar.CLASS_ARCHIVE);
 		Path library = Path.of(Test.class.getProtectionDomain().getCodeSource().getLocation().toURI());
 		Files.createDirectories(archive.getParent());
-		Files.writeString(folder.program(UnpackedJar.SHARED), "-cp " + library);
+		Files.writeString(folder.program(UnpackedJar.SHARED), "-cp \"" + library.toString().replace('\\', '/') + "\"");
 		assertThat(java("-XX:DumpLoadedClassList=" + folder.program(UnpackedJar.CLASS_LIST), "-version")).isZero();
 		try (ClassArchive classes = new ClassArchive(folder)) {
 			classes.write();

@@ -11,6 +11,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,6 +37,8 @@ class DemoTetherTests {
 	@AfterEach
 	void endProcesses() {
 		this.started.forEach(ProcessHandle::destroyForcibly);
+		// Windows cannot delete the folder of a running process.
+		Awaitility.await().atMost(BOUND).until(() -> this.started.stream().noneMatch(ProcessHandle::isAlive));
 	}
 
 	@Test
@@ -52,11 +56,13 @@ class DemoTetherTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot send these signals to a process")
 	void processesIgnoreSigintAndSighup() throws IOException, InterruptedException {
 		startDemo();
 		ProcessHandle child = child("child");
 		for (String signal : List.of("INT", "HUP")) {
-			assertThat(new ProcessBuilder("kill", "-" + signal, Long.toString(child.pid())).start().waitFor()).isZero();
+			assertThat(new ProcessBuilder("sh", "-c", "kill -" + signal + " " + child.pid()).start().waitFor())
+				.isZero();
 		}
 		Awaitility.await().during(Duration.ofMillis(500)).atMost(BOUND).until(child::isAlive);
 	}

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -67,7 +68,9 @@ class MemberCommandTests {
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> member(3).status() == 0);
 		assertThat(text()).contains("member 1 at 127.0.0.1:", "(no process) refuses connections",
 				"member 2 started, pid ", "runs until it is stopped", "member 3 is leader", ": leader, epoch 1");
-		sendWhatATerminalSendsToAll(3);
+		if (!OS.WINDOWS.isCurrentOs()) {
+			sendWhatATerminalSendsToAll(3);
+		}
 		assertThat(member(3).start(this.installation)).isZero();
 		assertThat(text()).contains("member 3 runs already, pid ");
 		assertThat(member(3).stop()).isZero();

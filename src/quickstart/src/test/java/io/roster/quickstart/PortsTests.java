@@ -9,6 +9,7 @@ import java.util.List;
 
 import io.roster.ensemble.PortHolder;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -19,12 +20,12 @@ class PortsTests {
 
 	@Test
 	void everyPortInUseIsReportedWithItsProcess() throws IOException {
+		String holder = OS.LINUX.isCurrentOs() ? " by pid " + ProcessHandle.current().pid() : "";
 		try (ServerSocket first = listen(); ServerSocket second = listen()) {
 			assertThatExceptionOfType(DemoException.class)
 				.isThrownBy(() -> Ports.requireFree(List.of(first.getLocalPort(), second.getLocalPort())))
-				.withMessageContaining("port " + first.getLocalPort() + " is in use by pid ")
-				.withMessageContaining("port " + second.getLocalPort() + " is in use by pid ")
-				.withMessageContaining("pid " + ProcessHandle.current().pid());
+				.withMessageContaining("port " + first.getLocalPort() + " is in use" + holder)
+				.withMessageContaining("port " + second.getLocalPort() + " is in use" + holder);
 		}
 	}
 

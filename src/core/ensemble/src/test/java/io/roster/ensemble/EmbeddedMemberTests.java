@@ -22,6 +22,7 @@ import org.apache.zookeeper.util.ServiceUtils;
 import org.assertj.core.api.ThrowableAssertAlternative;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -151,9 +152,10 @@ class EmbeddedMemberTests {
 	void aClientPortInUseNamesItsHolder() throws Exception {
 		try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			int port = socket.getLocalPort();
-			assertFails(MemberConfig.standalone(this.data, port), Reason.PORT_IN_USE).withMessage(
-					"Port " + port + ", the client port (clientPort) at 127.0.0.1:" + port + ", is in use by pid " + PID
-							+ " (this process): stop what listens there, or give this member another port");
+			String holder = OS.LINUX.isCurrentOs() ? " by pid " + PID + " (this process)" : "";
+			assertFails(MemberConfig.standalone(this.data, port), Reason.PORT_IN_USE)
+				.withMessage("Port " + port + ", the client port (clientPort) at 127.0.0.1:" + port + ", is in use"
+						+ holder + ": stop what listens there, or give this member another port");
 		}
 	}
 

@@ -78,7 +78,7 @@ class MemberConfigTests {
 
 	@Test
 	void theIdIsReadFromTheDataDirectory(@TempDir Path data) throws Exception {
-		String cfg = TUTORIAL.replace("/var/lib/zookeeper", data.toString());
+		String cfg = TUTORIAL.replace("/var/lib/zookeeper", data.toString().replace("\\", "\\\\"));
 		assertThatIllegalArgumentException().isThrownBy(() -> read(cfg, null))
 			.withMessageContaining("write it into " + data.resolve("myid"));
 		Files.writeString(data.resolve("myid"), "2\n");

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -69,9 +71,10 @@ class MemberProcessTests {
 				.matches((ex) -> ex.reason() == Reason.DATA_DIRECTORY_IN_USE);
 		}
 		MemberConfig elsewhere = MemberConfig.standalone(this.folder.resolve("other"), config.client().port());
+		String holder = OS.LINUX.isCurrentOs() ? " by pid " + process.pid() + " (" : ": stop";
 		try (EmbeddedMember member = new EmbeddedMember(elsewhere)) {
 			assertThatExceptionOfType(MemberStartException.class).isThrownBy(member::start)
-				.withMessageContaining("is in use by pid " + process.pid() + " (")
+				.withMessageContaining("is in use" + holder)
 				.matches((ex) -> ex.reason() == Reason.PORT_IN_USE);
 		}
 
@@ -86,13 +89,19 @@ class MemberProcessTests {
 	void aServerThatAllowsNoMoreThanSrvrStillHasAStatus() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next())
 			.with("4lw.commands.whitelist", "srvr");
-		Process process = launch(config);
+		launch(config);
 		MemberStatus status = EnsembleStatus.of(List.of(config.client()), Duration.ofSeconds(30)).members().get(0);
 		assertThat(status.id()).isEqualTo(1);
 		assertThat(status.role()).isEqualTo(Role.STANDALONE);
 		assertThat(status.version()).startsWith("3.9");
 		assertThat(status.connections()).isZero();
 
+	}
+
+	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
+	void sigtermStopsTheMember() throws Exception {
+		Process process = launch(MemberConfig.standalone(this.folder.resolve("data"), this.ports.next()));
 		process.destroy();
 		assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
 		assertThat(Files.readString(log())).contains("Member 1 has stopped");
