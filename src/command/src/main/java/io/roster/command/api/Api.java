@@ -276,14 +276,14 @@ public final class Api {
 			}
 			if (this.status == HttpURLConnection.HTTP_UNAUTHORIZED) {
 				throw new Failure(Failure.REFUSED, "the server needs a valid API key in $ROSTER_KEY or --key-file. "
-						+ content.getString("detail", ""));
+						+ content.getString("detail", ""), this.status);
 			}
 			boolean isServerError = this.status >= HttpURLConnection.HTTP_INTERNAL_ERROR;
 			int exitCode = isServerError ? Failure.UNAVAILABLE : Failure.REFUSED;
 			if (isNotReadYet()) {
 				throw new Failure(exitCode, "no data from ZooKeeper yet. " + errorMessage() + " See: roster status");
 			}
-			throw new Failure(exitCode, errorMessage());
+			throw new Failure(exitCode, errorMessage(), this.status);
 		}
 
 		/**

@@ -117,15 +117,26 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
 				reportSuccess("The server needs no credentials.");
 			}
 			boolean sessionWorks = !api.read(Api.PROBE).isImpaired();
-			checkEnsemble(new EnsembleReport(api.get("/ensemble"), sessionWorks));
-			checkLockService(api, sessionWorks);
+			EnsembleReport ensemble = new EnsembleReport(api.get("/ensemble"), sessionWorks);
+			checkEnsemble(ensemble);
+			if (!ensemble.isChrootMissing()) {
+				checkLockService(api, sessionWorks);
+			}
 			checkAccess(api);
 		}
 		catch (Failure ex) {
-			String advice = (ex.exitCode() == Failure.UNAVAILABLE) ? "Read the log of the server."
-					: "An operator can make a key: see 'Secure Roster' in the documentation.";
-			reportFailure(String.valueOf(ex.getMessage()), advice);
+			reportFailure(String.valueOf(ex.getMessage()), adviceFor(ex));
 		}
+	}
+
+	private static String adviceFor(Failure failure) {
+		return switch (failure.httpStatus()) {
+			case HttpURLConnection.HTTP_UNAUTHORIZED, HttpURLConnection.HTTP_FORBIDDEN ->
+				"An operator can make a key: see 'Secure Roster' in the documentation.";
+			case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_NOT_FOUND ->
+				"Check that --url or $ROSTER_URL is the address of registry-server, and check any proxy in between.";
+			default -> "Read the log of the server.";
+		};
 	}
 
 	/**

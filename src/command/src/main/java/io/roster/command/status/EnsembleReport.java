@@ -93,6 +93,16 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 			.toList();
 	}
 
+	/**
+	 * Returns whether the server reports a missing chroot. That finding already explains
+	 * why locks do not work.
+	 */
+	boolean isChrootMissing() {
+		return serverSendsFindings() && Api.entries(this.json, "findings")
+			.stream()
+			.anyMatch((finding) -> "chroot-missing".equals(finding.getString("code")));
+	}
+
 	private boolean serverSendsFindings() {
 		return this.json.has("findings");
 	}

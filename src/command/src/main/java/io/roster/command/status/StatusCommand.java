@@ -126,7 +126,8 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			api.impairedServers()
 				.forEach((url) -> addFinding(WARNING, url + " has no current data. See: roster doctor"));
 		}
-		checkEnsemble(new EnsembleReport(api.get("/ensemble"), !response.isStale()));
+		EnsembleReport ensemble = new EnsembleReport(api.get("/ensemble"), !response.isStale());
+		checkEnsemble(ensemble);
 		if (response.isStale()) {
 			addFinding(CRITICAL, "The server has not heard from ZooKeeper for %s. It shows its last lists."
 				.formatted(Terminal.formatDuration(Duration.ofMillis(services.getLong("ageMs")))));
@@ -143,7 +144,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 		addProblems(CRITICAL, calls.failingServices(), "services fail. See the console");
 		addProblems(WARNING, calls.ejectedByMostCallers(), "instances are ejected by most callers. See the console");
 		addProblems(NOTICE, calls.notices(), "notices of callers. See the console");
-		this.summary.put("Locks", checkLocks(api));
+		this.summary.put("Locks", checkLocks(api, ensemble));
 		if (this.tasks.count() > 0) {
 			this.summary.put(TASKS, Terminal.formatCount(this.tasks.count(), "scheduled task"));
 		}
@@ -351,7 +352,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 	 * without totals, their numbers in the listed locks other than tasks; "unknown" if
 	 * the lock service is unavailable
 	 */
-	private String checkLocks(Api api) {
+	private String checkLocks(Api api, EnsembleReport ensemble) {
 		JsonObject locks;
 		Set<String> deadlocked = new HashSet<>();
 		try {
@@ -364,7 +365,9 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			}
 		}
 		catch (Failure ex) {
-			addFinding(WARNING, "The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
+			if (!ensemble.isChrootMissing()) {
+				addFinding(WARNING, "The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
+			}
 			return "unknown";
 		}
 		this.tasks = TaskReport.of(locks);

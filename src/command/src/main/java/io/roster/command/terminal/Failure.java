@@ -36,9 +36,24 @@ public final class Failure extends RuntimeException {
 
 	private final int exitCode;
 
+	private final int httpStatus;
+
 	public Failure(int exitCode, String message) {
+		this(exitCode, message, 0);
+	}
+
+	public Failure(int exitCode, String message, int httpStatus) {
 		super(message);
 		this.exitCode = exitCode;
+		this.httpStatus = httpStatus;
+	}
+
+	/**
+	 * Returns the status with which the server refused the request, or 0 if none is
+	 * known.
+	 */
+	public int httpStatus() {
+		return this.httpStatus;
 	}
 
 	public int exitCode() {

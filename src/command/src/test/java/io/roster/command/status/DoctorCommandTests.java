@@ -59,6 +59,18 @@ class DoctorCommandTests {
 	}
 
 	@Test
+	void aMissingChrootIsNotBlamedOnTheLockService() {
+		this.server.answer("GET /config", "{}");
+		this.server.answer("GET /lock-service/locks", "{'locks':[],'stale':true}");
+		this.server.answer("GET /ensemble", """
+				{'quorum':true,'members':[],
+				'findings':[{'code':'chroot-missing','severity':'critical','detail':'No chroot.'}]}""");
+		Run run = this.server.run("doctor");
+		assertThat(run.out()).contains("BAD No chroot.").doesNotContain("lock service");
+		assertThat(run.code()).isEqualTo(1);
+	}
+
+	@Test
 	void findingsShowCauseAndRemedyAndAnUnknownQuorumIsNotReported() {
 		this.server.answer("GET /config", 503, "{}");
 		this.server.answer("GET /ensemble",
@@ -73,9 +85,9 @@ class DoctorCommandTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "401, make a key, log of the server", "403, make a key, log of the server",
-			"500, log of the server, make a key" })
-	void aKeyIsAdvisedOnlyIfTheServerRefusesTheRequest(int status, String right, String wrong) {
+	@CsvSource({ "401, make a key, log of the server", "403, make a key, log of the server", "400, --url, make a key",
+			"404, --url, make a key", "429, log of the server, make a key", "500, log of the server, make a key" })
+	void aKeyIsAdvisedOnlyIfTheServerRefusesTheCredentials(int status, String right, String wrong) {
 		this.server.answer("GET /config", "{}");
 		this.server.answer("GET /ensemble", status, "{}");
 		Run run = this.server.run("doctor");

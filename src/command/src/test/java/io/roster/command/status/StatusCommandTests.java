@@ -209,6 +209,19 @@ class StatusCommandTests {
 		assertThat(run.code()).isEqualTo(code);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "chroot-missing, false", "member-down, true" })
+	void onlyAMissingChrootReplacesTheFindingOnTheLockService(String code, boolean isNamed) {
+		this.server.answer("GET /lock-service/locks", "{'locks':[],'stale':true}");
+		this.server.answer("GET /ensemble", """
+				{'quorum':true,'members':[],
+				'findings':[{'code':'%s','severity':'critical','detail':'The cause.'}]}""".formatted(code));
+		Run run = this.server.run("status");
+		assertThat(run.out()).contains("! The cause.", "Locks      unknown");
+		assertThat(run.out().contains("The lock service does not work")).as(run.out()).isEqualTo(isNamed);
+		assertThat(run.code()).isEqualTo(2);
+	}
+
 	@Test
 	void noAnswerExitsWith2() {
 		this.server.hangUp();
