@@ -66,6 +66,13 @@ final class Acquisition {
 				var unusedRelease = cancelAndRelease(this.requests.caller());
 			}
 		});
+		if (this.requests.locks().contains("")) {
+			// A URL with an empty name matches no route, so the service cannot name the
+			// cause.
+			this.result.completeExceptionally(
+					new LockRefusedException(ServiceResponse.INVALID, "the name of a lock must not be empty"));
+			return this.result;
+		}
 		sendAcquireRequest(this.requests.caller());
 		return this.result;
 	}

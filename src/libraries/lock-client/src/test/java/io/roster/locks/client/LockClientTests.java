@@ -25,10 +25,14 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static io.roster.locks.client.ScriptedReplica.answers;
 import static io.roster.locks.client.ScriptedReplica.holds;
@@ -93,6 +97,34 @@ class LockClientTests {
 		ScriptedReplica replica = replica(LOCK_HELD);
 		assertThat(client().tryAcquire("a", AcquireOptions.defaults().withOwner("\ud83d"))).isEmpty();
 		assertThat(replica.bodies().get(0)).containsIgnoringCase("\"owner\":\"\\ud83d\"");
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aNameWithHalfOfASurrogatePairKeepsItsLockAndCausesOneWarning(CapturedOutput output)
+			throws InterruptedException {
+		ScriptedReplica replica = replica(LOCK_HELD);
+		try (LockClient client = client()) {
+			for (String name : List.of("whole\ud83d\ude00", "half\ud83d", "half\ude00")) {
+				assertThat(client.tryAcquire(name)).isEmpty();
+			}
+		}
+		assertThat(replica.calls()).filteredOn((call) -> call.matches(".*/half(\\?|%3F)/.*")).hasSize(2);
+		assertThat(output.getAll()).containsOnlyOnce("half of a surrogate pair").contains("'half?'");
+	}
+
+	@Test
+	void anEmptyNameIsRefusedWithoutACall() {
+		ScriptedReplica replica = replica(answers(404, "{}"));
+		try (LockClient client = client()) {
+			assertThatExceptionOfType(LockRefusedException.class).isThrownBy(() -> client.acquire(""))
+				.withMessageContaining("name of a lock must not be empty")
+				.satisfies((refusal) -> assertThat(refusal.status()).isEqualTo(400));
+			assertThat(client.tryAcquireAsync("", client.defaults())).failsWithin(Duration.ofMinutes(1))
+				.withThrowableThat()
+				.withCauseInstanceOf(LockRefusedException.class);
+		}
+		assertThat(replica.calls()).isEmpty();
 	}
 
 	@Test
