@@ -1,6 +1,7 @@
 package io.roster.registry;
 
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 
@@ -61,9 +62,9 @@ public abstract class AbstractServerTests {
 
 		@Override
 		public void initialize(ConfigurableApplicationContext context) {
-			TestPropertyValues.of("spring.cloud.zookeeper.connect-string=" + LocalEnsemble.start(1).connectString(),
-					// Where nothing listens, whatever else runs on this machine.
-					"roster.console.lock-service=http://127.0.0.1:1")
+			TestPropertyValues
+				.of("spring.cloud.zookeeper.connect-string=" + LocalEnsemble.start(1).connectString(),
+						"roster.console.lock-service=http://" + RefusingPort.address())
 				.applyTo(context);
 		}
 

@@ -17,6 +17,7 @@ import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.acl.AclKeeper;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
@@ -70,9 +71,8 @@ class SharedEnsembleTests {
 		writeOtherProducts();
 		this.server = new SpringApplicationBuilder(RegistryServerApplication.class).run("--server.port=0",
 				"--spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString(),
-				"--roster.console.lock-service=http://127.0.0.1:" + FreePort.next(),
-				"--roster.zookeeper.username=roster", "--roster.zookeeper.password=only-for-tests",
-				"--roster.zookeeper.shared-roots=jobs");
+				"--roster.console.lock-service=http://" + RefusingPort.address(), "--roster.zookeeper.username=roster",
+				"--roster.zookeeper.password=only-for-tests", "--roster.zookeeper.shared-roots=jobs");
 		this.port = this.server.getEnvironment().getRequiredProperty("local.server.port", Integer.class);
 		this.api = new ApiClient(this.port);
 		this.roster = this.server.getBean(Coordination.class).client();

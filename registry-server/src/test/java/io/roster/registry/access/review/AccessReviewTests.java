@@ -7,6 +7,7 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.DigestCredentials;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import io.roster.registry.ApiClient;
 import io.roster.registry.RegistryServerApplication;
 import org.apache.curator.framework.CuratorFramework;
@@ -37,11 +38,12 @@ class AccessReviewTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 
-	private static final List<String> WEAK = List.of("server.port=0", "roster.console.lock-service=http://127.0.0.1:1",
-			"roster.access.api-keys[0].principal=demo", "roster.access.api-keys[0].role=operator",
+	private static final List<String> WEAK = List.of("server.port=0",
+			"roster.console.lock-service=http://" + RefusingPort.address(), "roster.access.api-keys[0].principal=demo",
+			"roster.access.api-keys[0].role=operator",
 			"roster.access.api-keys[0].hash=c9e8e99c7ef9b185017773effc77af000b7a05485d5418c9403e593daa71403d",
 			"roster.access.session.key=" + "a".repeat(32),
-			"spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://127.0.0.1:1/keys",
+			"spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://" + RefusingPort.address() + "/keys",
 			"roster.zookeeper.username=roster", "roster.zookeeper.password=test-only",
 			"roster.zookeeper.acl-interval=100ms", "roster.zookeeper.teams[0].path=/twin-a",
 			"roster.zookeeper.teams[0].username=twins", "roster.zookeeper.teams[0].password=same",

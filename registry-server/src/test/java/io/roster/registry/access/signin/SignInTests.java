@@ -36,6 +36,7 @@ import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.Loggers;
 import io.roster.ensemble.TestCertificates;
 import io.roster.registry.ApiClient;
 import io.roster.registry.RegistryServerApplication;
@@ -44,7 +45,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -85,8 +85,7 @@ class SignInTests {
 	void peopleSignInAndTheirIdTokensOpenNothing(@TempDir Path folder) throws Exception {
 		TestCertificates company = TestCertificates.create(folder, "company");
 		HttpsServer server = startIssuer(company);
-		List<Logger> loggers = List.of((Logger) LoggerFactory.getLogger("io.roster.audit"),
-				(Logger) LoggerFactory.getLogger("io.roster.registry.access.signin"));
+		List<Logger> loggers = List.of(Loggers.of("io.roster.audit"), Loggers.of("io.roster.registry.access.signin"));
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				ConfigurableApplicationContext app = run(ensemble, company)) {
 			this.log.start();
@@ -127,7 +126,7 @@ class SignInTests {
 	void aSessionFollowsTheIssuerAndEndsAtEveryReplica(@TempDir Path folder) throws Exception {
 		TestCertificates company = TestCertificates.create(folder, "company");
 		HttpsServer server = startIssuer(company);
-		Logger root = (Logger) LoggerFactory.getLogger(Logger.ROOT_LOGGER_NAME);
+		Logger root = Loggers.of(Logger.ROOT_LOGGER_NAME);
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				ConfigurableApplicationContext first = run(ensemble, company);
 				ConfigurableApplicationContext second = run(ensemble, company)) {

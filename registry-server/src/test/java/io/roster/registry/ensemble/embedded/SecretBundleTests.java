@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 
 import javax.net.ssl.X509TrustManager;
 
+import io.roster.ensemble.RefusingPort;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x509.Extension;
 import org.junit.jupiter.api.Test;
@@ -169,7 +170,7 @@ class SecretBundleTests {
 	@Test
 	void aProcessWithoutAMemberRefusesTheSecret() {
 		assertThat(failureWith("roster.embedded.tls-secret=" + this.secret,
-				"spring.cloud.zookeeper.connect-string=127.0.0.1:1"))
+				"spring.cloud.zookeeper.connect-string=" + RefusingPort.address()))
 			.contains("this process has none");
 	}
 

@@ -18,6 +18,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.discovery.InstanceParser;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.Loggers;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoNodeException;
 import org.apache.zookeeper.ZooDefs;
@@ -28,7 +29,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -144,7 +144,7 @@ class HistoryReplicasTests {
 	void aFailureToStoreTheHistoryIsLogged() throws Exception {
 		this.program.client().create().withACL(ZooDefs.Ids.READ_ACL_UNSAFE).forPath("/roster");
 		add("unwritten");
-		Logger logger = (Logger) LoggerFactory.getLogger(EventStore.class);
+		Logger logger = Loggers.of(EventStore.class);
 		Queue<String> logged = new ConcurrentLinkedQueue<>();
 		Appender<ILoggingEvent> appender = new AppenderBase<>() {
 

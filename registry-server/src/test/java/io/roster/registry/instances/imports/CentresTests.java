@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.TcpProxy;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Nodes;
@@ -58,8 +59,8 @@ class CentresTests {
 
 	@BeforeAll
 	void start() throws InterruptedException {
-		this.toWest = new TcpProxy("127.0.0.1:1");
-		this.toEast = new TcpProxy("127.0.0.1:1");
+		this.toWest = new TcpProxy(RefusingPort.address());
+		this.toEast = new TcpProxy(RefusingPort.address());
 		this.east = new Centre("west", this.toWest, this.toEast);
 		this.west = new Centre("east", this.toEast, this.toWest);
 	}

@@ -21,6 +21,7 @@ import io.roster.discovery.InstanceEditor;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.shared.changes.Author;
@@ -153,7 +154,7 @@ class RegistrationsTests {
 	void anOperatorsStatusIsRefusedUntilTheRecordsAreRead() throws Exception {
 		register(one, key("unread"), said("unread", InstanceStatus.OUT_OF_SERVICE, Map.of()));
 		Instance instance = only("unread");
-		try (Coordination unreachable = Coordination.connect("127.0.0.1:1", Duration.ofSeconds(10));
+		try (Coordination unreachable = Coordination.connect(RefusingPort.address(), Duration.ofSeconds(10));
 				Mirror unread = unreachable.mirror(RegistrationRecord.ROOT, MirrorOptions.withData());
 				ClientStates states = new ClientStates(unread)) {
 			assertThatThrownBy(() -> states.keepsOperatorEdits(instance)).isInstanceOf(ProblemException.class)

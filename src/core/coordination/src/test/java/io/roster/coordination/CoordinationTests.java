@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.imps.CuratorFrameworkState;
@@ -99,7 +100,7 @@ class CoordinationTests {
 
 	@Test
 	void awaitConnectedReturnsFalseWithoutAServer() throws Exception {
-		try (Coordination coordination = connect("127.0.0.1:1")) {
+		try (Coordination coordination = connect(RefusingPort.address())) {
 			assertThat(coordination.awaitConnected(Duration.ofMillis(200))).isFalse();
 			assertThat(coordination.sessionId()).isEmpty();
 		}

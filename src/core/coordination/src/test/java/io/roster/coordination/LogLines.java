@@ -6,7 +6,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.AppenderBase;
-import org.slf4j.LoggerFactory;
+import io.roster.ensemble.Loggers;
 
 /** What a class logs while this is open. */
 final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseable {
@@ -20,7 +20,7 @@ final class LogLines extends AppenderBase<ILoggingEvent> implements AutoCloseabl
 	}
 
 	static LogLines of(Class<?> type) {
-		LogLines log = new LogLines((Logger) LoggerFactory.getLogger(type));
+		LogLines log = new LogLines(Loggers.of(type));
 		log.start();
 		log.logger.addAppender(log);
 		return log;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
@@ -80,7 +81,7 @@ class MirrorAgeTests {
 	@Test
 	void aMirrorThatNeverConnectedAgesFromItsCreation() {
 		CoordinationOptions time = new CoordinationOptions(this.nanos::get, Duration.ofMillis(100));
-		try (Coordination coordination = Coordination.connect("127.0.0.1:1", Duration.ofSeconds(10), time)) {
+		try (Coordination coordination = Coordination.connect(RefusingPort.address(), Duration.ofSeconds(10), time)) {
 			Mirror mirror = coordination.mirror("/age", MirrorOptions.withData());
 			this.nanos.addAndGet(Duration.ofSeconds(7).toNanos());
 			assertThat(mirror.age()).isEqualTo(Duration.ofSeconds(7));

@@ -9,6 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.data.Stat;
 import org.awaitility.Awaitility;
@@ -212,7 +213,7 @@ class MirrorFollowsChangesTests {
 
 	@Test
 	void closingAMirrorFailsItsPendingFirstSnapshot() {
-		try (Coordination nowhere = Coordination.connect("127.0.0.1:1", Duration.ofSeconds(10))) {
+		try (Coordination nowhere = Coordination.connect(RefusingPort.address(), Duration.ofSeconds(10))) {
 			Mirror mirror = nowhere.mirror("/a", MirrorOptions.withData());
 			CompletableFuture<Snapshot> first = mirror.firstSnapshot();
 			assertThat(mirror.snapshot().loaded()).isFalse();

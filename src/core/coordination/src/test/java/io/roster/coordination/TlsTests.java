@@ -16,6 +16,7 @@ import io.roster.coordination.acl.AclPlan;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.MemberTls;
 import io.roster.ensemble.MemberTls.Mode;
+import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.TcpProxy;
 import io.roster.ensemble.TestCertificates;
 import io.roster.ensemble.status.EnsembleStatus;
@@ -203,7 +204,7 @@ class TlsTests {
 				"san=ip:127.0.0.1");
 		Expect.soon(() -> assertThat(problem(expired, issuer)).contains("not valid now", "Renew"));
 		Expect.soon(() -> assertThat(problem(elsewhere, elsewhere)).contains("another host", "connect-string"));
-		assertThat(ConnectionProblem.find("127.0.0.1:1", null)).isNull();
+		assertThat(ConnectionProblem.find(RefusingPort.address(), null)).isNull();
 	}
 
 	/** If it is not found at once, it is looked for again after 20 s. */

@@ -15,6 +15,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,7 +89,7 @@ class ConsulIT {
 			RunningApplication other = track(RunningApplication.launch("registry-server", port, this.folder,
 					"roster.embedded.client-port=" + FreePorts.next(),
 					"roster.embedded.data-dir=" + this.folder.resolve("other"),
-					"roster.console.lock-service=http://127.0.0.1:1"));
+					"roster.console.lock-service=http://" + RefusingPort.address()));
 			// Each Consul server lists itself.
 			assertThat(Http.put(other.awaitReady().uri("/v1/agent/service/register"), "{\"Name\":\"consul\"}").status())
 				.isEqualTo(200);
@@ -108,8 +109,8 @@ class ConsulIT {
 		List<String> properties = new ArrayList<>(List.of(more));
 		properties.add("roster.consul.peer=http://127.0.0.1:" + this.consulServer);
 		properties.add("roster.checks.allow-loopback=true");
-		properties.addAll(List
-			.of(ApiKeys.properties(this.ensemble.connectString(), "operator", KEY, URI.create("http://127.0.0.1:1"))));
+		properties.addAll(List.of(ApiKeys.properties(this.ensemble.connectString(), "operator", KEY,
+				URI.create("http://" + RefusingPort.address()))));
 		return track(
 				RunningApplication.launch("registry-server", port, this.folder, properties.toArray(String[]::new)));
 	}

@@ -22,6 +22,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -82,10 +83,14 @@ class EurekaIT {
 	}
 
 	private RunningApplication registry(int port, int eurekaPort) {
-		return track(RunningApplication.launch("registry-server", port, this.folder, Stream
-			.concat(Stream.of("roster.eureka.peers=http://127.0.0.1:" + eurekaPort + "/eureka/"), Stream.of(ApiKeys
-				.properties(this.ensemble.connectString(), "operator", KEY, URI.create("http://127.0.0.1:1"))))
-			.toArray(String[]::new)));
+		return track(
+				RunningApplication
+					.launch("registry-server", port, this.folder,
+							Stream
+								.concat(Stream.of("roster.eureka.peers=http://127.0.0.1:" + eurekaPort + "/eureka/"),
+										Stream.of(ApiKeys.properties(this.ensemble.connectString(), "operator", KEY,
+												URI.create("http://" + RefusingPort.address()))))
+								.toArray(String[]::new)));
 	}
 
 	/** The replicas of registry-server, as the clients of Eureka name them. */

@@ -11,6 +11,7 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -66,11 +67,14 @@ class MigrationIT {
 	void noRequestFailsOnTheWayToRosterAndBack() {
 		String eureka = "http://127.0.0.1:" + this.eurekaPort + "/eureka/";
 		String roster = "http://any:" + KEY + "@127.0.0.1:" + this.registryPort + "/eureka/";
-		RunningApplication registry = track(RunningApplication.launch("registry-server", this.registryPort, this.folder,
-				Stream
-					.concat(Stream.of("roster.eureka.peers=" + eureka), Stream.of(ApiKeys
-						.properties(this.ensemble.connectString(), "operator", KEY, URI.create("http://127.0.0.1:1"))))
-					.toArray(String[]::new)));
+		RunningApplication registry = track(
+				RunningApplication
+					.launch("registry-server", this.registryPort, this.folder,
+							Stream
+								.concat(Stream.of("roster.eureka.peers=" + eureka),
+										Stream.of(ApiKeys.properties(this.ensemble.connectString(), "operator", KEY,
+												URI.create("http://" + RefusingPort.address()))))
+								.toArray(String[]::new)));
 		track(RunningApplication.launch("src/tests/test-clients/eureka-server", this.eurekaPort, this.folder,
 				"eureka.client.service-url.defaultZone=" + roster))
 			.awaitReady();

@@ -13,7 +13,6 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -29,6 +28,7 @@ import io.roster.discovery.InstanceVersion;
 import io.roster.discovery.Nodes;
 import io.roster.discovery.Revision;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.Loggers;
 import io.roster.ensemble.TcpProxy;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -83,12 +83,12 @@ class DirectorySnapshotTests {
 		this.log.start();
 		// Another test may just be starting the logging.
 		await().atMost(Application.BOUND).until(() -> LoggerFactory.getILoggerFactory() instanceof LoggerContext);
-		((Logger) LoggerFactory.getLogger(SnapshotKeeper.class)).addAppender(this.log);
+		Loggers.of(SnapshotKeeper.class).addAppender(this.log);
 	}
 
 	@AfterEach
 	void stop() throws Exception {
-		((Logger) LoggerFactory.getLogger(SnapshotKeeper.class)).detachAppender(this.log);
+		Loggers.of(SnapshotKeeper.class).detachAppender(this.log);
 		this.application.close();
 		this.coordination.close();
 		this.proxy.close();

@@ -12,7 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
@@ -26,6 +25,7 @@ import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.Layout;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.Loggers;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
@@ -82,7 +82,7 @@ class RegistrarOutageTests {
 		this.log.start();
 		// Another test may just be starting the logging.
 		await().atMost(Application.BOUND).until(() -> LoggerFactory.getILoggerFactory() instanceof LoggerContext);
-		((Logger) LoggerFactory.getLogger(Registrar.class)).addAppender(this.log);
+		Loggers.of(Registrar.class).addAppender(this.log);
 		this.root = "/" + test.getTestMethod().orElseThrow().getName();
 		this.proxy = new TcpProxy(this.ensemble.connectString());
 		this.application = new Application(this.proxy.connectString(), this.root, SESSION).ready();
@@ -92,7 +92,7 @@ class RegistrarOutageTests {
 
 	@AfterEach
 	void stop() {
-		((Logger) LoggerFactory.getLogger(Registrar.class)).detachAppender(this.log);
+		Loggers.of(Registrar.class).detachAppender(this.log);
 		this.proxy.mend();
 		this.application.close();
 		this.observer.close();

@@ -10,6 +10,7 @@ import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
+import io.roster.ensemble.Loggers;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.Lease;
 import io.roster.locks.LockKind;
@@ -24,7 +25,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -43,11 +43,7 @@ class SequenceCountersTests {
 
 	private static final AcquireResult DRAINING = new AcquireResult.QueueDraining(LOCK);
 
-	// SLF4J returns a substitute while a parallel test initializes it.
-	private final Logger logger = (Logger) Awaitility.await()
-		.pollDelay(Duration.ZERO)
-		.atMost(Duration.ofSeconds(30))
-		.until(() -> LoggerFactory.getLogger(SequenceCounters.class), Logger.class::isInstance);
+	private final Logger logger = Loggers.of(SequenceCounters.class);
 
 	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
 

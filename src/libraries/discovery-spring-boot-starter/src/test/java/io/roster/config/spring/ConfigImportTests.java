@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.roster.discovery.spring.RosterDiscoveryClient;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -41,8 +42,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class ConfigImportTests {
 
-	/** Nobody listens there. */
-	private static final String NOWHERE = "127.0.0.1:1";
+	private static final String NOWHERE = RefusingPort.address();
 
 	private static LocalEnsemble ensemble;
 

@@ -1,14 +1,13 @@
 package io.roster.config.spring;
 
 import java.io.IOException;
-import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.function.Consumer;
 
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -90,10 +89,9 @@ class TestEnvironmentTests {
 
 	@Test
 	void aTestStartsAndStopsWhenTheConnectionIsRefused() throws IOException {
-		try (Socket notListening = new Socket()) {
-			notListening.bind(new InetSocketAddress("127.0.0.1", 0));
+		try (RefusingPort refusing = RefusingPort.open()) {
 			writeFiles(OPTIONAL, "spring.cloud.zookeeper.connection-timeout=1h",
-					"spring.cloud.zookeeper.connect-string=127.0.0.1:" + notListening.getLocalPort());
+					"spring.cloud.zookeeper.connect-string=127.0.0.1:" + refusing.port());
 			run(Full.class, hasDatabase("own"));
 		}
 	}

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import javax.tools.ToolProvider;
 
+import io.roster.ensemble.RefusingPort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,7 +36,7 @@ class AheadOfTimeTests {
 	@Test
 	void anApplicationIsProcessedWithoutAnEnsemble(@TempDir Path folder) throws Exception {
 		process(AheadOfTimeTests.class.getName(), folder + "/sources", folder + "/resources", folder + "/classes",
-				"com.example", "application", "--spring.cloud.zookeeper.connect-string=127.0.0.1:1",
+				"com.example", "application", "--spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
 				"--spring.config.import=zookeeper:", "--spring.cloud.zookeeper.config.enabled=true",
 				"--spring.cloud.loadbalancer.clients.zoned.configurations=zone-preference",
 				// Spring Cloud Gateway cannot be processed with it

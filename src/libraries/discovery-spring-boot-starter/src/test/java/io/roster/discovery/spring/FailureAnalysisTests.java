@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
+import io.roster.ensemble.RefusingPort;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.junit.jupiter.api.Tag;
@@ -29,7 +30,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 /**
  * A start that cannot go well says what is wrong and what to do. No ensemble is needed:
- * nothing listens on port 1.
+ * its port refuses connections.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
@@ -128,7 +129,7 @@ class FailureAnalysisTests {
 	private static void start(WebApplicationType web, String... properties) {
 		new SpringApplicationBuilder(TestApplication.class).web(web)
 			.properties("server.port=0", "server.address=127.0.0.1", "spring.main.banner-mode=off",
-					"spring.application.name=bikes", "spring.cloud.zookeeper.connect-string=127.0.0.1:1",
+					"spring.application.name=bikes", "spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
 					"spring.cloud.zookeeper.discovery.instance-host=127.0.0.1",
 					"roster.discovery.startup-wait=" + Duration.ZERO)
 			.properties(properties)

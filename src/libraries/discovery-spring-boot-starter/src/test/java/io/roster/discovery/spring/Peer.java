@@ -17,6 +17,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.roster.ensemble.RefusingPort;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -68,15 +69,7 @@ public interface Peer extends AutoCloseable {
 	}
 
 	public static Peer refusing(int port) {
-		Socket bound = new Socket();
-		try {
-			bound.setReuseAddress(port != 0);
-			bound.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
-		return new Refusing(bound);
+		return new Refusing(RefusingPort.open(port));
 	}
 
 	/**
@@ -102,21 +95,16 @@ public interface Peer extends AutoCloseable {
 		return thread;
 	}
 
-	record Refusing(Socket bound) implements Peer {
+	record Refusing(RefusingPort owned) implements Peer {
 
 		@Override
 		public int port() {
-			return this.bound.getLocalPort();
+			return this.owned.port();
 		}
 
 		@Override
 		public void close() {
-			try {
-				this.bound.close();
-			}
-			catch (IOException ex) {
-				throw new UncheckedIOException(ex);
-			}
+			this.owned.close();
 		}
 
 	}

@@ -11,6 +11,7 @@ import io.roster.discovery.spring.registration.CuratorDiscoveryAdapter;
 import io.roster.discovery.spring.registration.InstanceAddress;
 import io.roster.discovery.spring.registration.RegisteredInstance;
 import io.roster.discovery.spring.registration.RosterRegistrationAutoConfiguration;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 import org.junit.jupiter.api.Test;
@@ -37,7 +38,7 @@ import org.springframework.web.reactive.function.client.WebClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The conditions, without an ensemble: nothing listens on port 1.
+ * The conditions, without an ensemble: its port refuses connections.
  */
 class RosterDiscoveryAutoConfigurationTests {
 
@@ -45,8 +46,8 @@ class RosterDiscoveryAutoConfigurationTests {
 		.withInitializer((context) -> new DefaultsEnvironmentPostProcessor()
 			.postProcessEnvironment(context.getEnvironment(), new SpringApplication()))
 		.withUserConfiguration(Application.class)
-		.withPropertyValues("spring.application.name=bikes", "spring.cloud.zookeeper.connect-string=127.0.0.1:1",
-				"roster.discovery.startup-wait=0s");
+		.withPropertyValues("spring.application.name=bikes",
+				"spring.cloud.zookeeper.connect-string=" + RefusingPort.address(), "roster.discovery.startup-wait=0s");
 
 	/** Discovery, the registration, and the auto-configurations that they need. */
 	private final ApplicationContextRunner few = new ApplicationContextRunner()
@@ -54,7 +55,7 @@ class RosterDiscoveryAutoConfigurationTests {
 				RosterDiscoveryAutoConfiguration.class, RosterRegistrationAutoConfiguration.class,
 				ZookeeperDiscoveryAutoConfiguration.class, ZookeeperDependenciesAutoConfiguration.class,
 				UtilAutoConfiguration.class))
-		.withPropertyValues("spring.cloud.zookeeper.connect-string=127.0.0.1:1",
+		.withPropertyValues("spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
 				"spring.cloud.zookeeper.block-until-connected-wait=0", "roster.discovery.startup-wait=0s");
 
 	@Test

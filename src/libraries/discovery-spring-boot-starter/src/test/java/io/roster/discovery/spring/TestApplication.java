@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
@@ -104,7 +105,7 @@ public class TestApplication {
 
 	/** As a program in Go would register an instance at which nobody listens any more. */
 	public static String registerRefusing(ConfigurableApplicationContext consumer, String service) throws Exception {
-		return register(consumer, service, "1");
+		return register(consumer, service, String.valueOf(RefusingPort.shared()));
 	}
 
 	/** As a program in Go would register an instance on this machine. */

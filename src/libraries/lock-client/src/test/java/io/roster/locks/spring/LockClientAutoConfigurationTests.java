@@ -10,6 +10,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
+import io.roster.ensemble.RefusingPort;
 import io.roster.locks.OnDeadlock;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
@@ -146,7 +147,7 @@ class LockClientAutoConfigurationTests {
 
 	@Test
 	void aClientOfTheApplicationIsLeftAlone() {
-		LockClient own = LockClient.builder().url(URI.create("http://127.0.0.1:1")).build();
+		LockClient own = LockClient.builder().url(URI.create("http://" + RefusingPort.address())).build();
 		this.runner.withBean("own", LockClient.class, () -> own)
 			.run((context) -> assertThat(context.getBean(LockClient.class)).isSameAs(own));
 	}
@@ -171,7 +172,8 @@ class LockClientAutoConfigurationTests {
 	@Test
 	void healthIsUpUntilTheServiceDoesNotAnswer() {
 		this.runner
-			.withPropertyValues("roster.locks.client.urls=http://127.0.0.1:1", "roster.locks.client.patience=10ms")
+			.withPropertyValues("roster.locks.client.urls=http://" + RefusingPort.address(),
+					"roster.locks.client.patience=10ms")
 			.run((context) -> {
 				LockClientHealthIndicator health = context.getBean(LockClientHealthIndicator.class);
 				assertThat(health.health().getStatus()).isEqualTo(Status.UP);
@@ -386,7 +388,7 @@ class LockClientAutoConfigurationTests {
 		@Bean(destroyMethod = "close")
 		CuratorFramework curatorFramework() {
 			// Not started: nothing in here asks it.
-			return CuratorFrameworkFactory.newClient("127.0.0.1:1", new RetryOneTime(1));
+			return CuratorFrameworkFactory.newClient(RefusingPort.address(), new RetryOneTime(1));
 		}
 
 	}

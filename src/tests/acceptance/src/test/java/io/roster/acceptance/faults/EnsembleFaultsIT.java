@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 
 import io.roster.acceptance.Http;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.TcpProxy;
 import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
@@ -203,7 +204,7 @@ class EnsembleFaultsIT {
 			bad.add(this.znodes.create(CreateMode.EPHEMERAL_SEQUENTIAL, "bikesvc", "{\"port\":[}"));
 			bad.add(this.znodes.create(CreateMode.EPHEMERAL_SEQUENTIAL, "bikesvc", new byte[] { -1, 0, 27 }));
 			bad.add(this.znodes.create(CreateMode.EPHEMERAL_SEQUENTIAL, "bikesvc", new byte[0]));
-			bad.add(this.znodes.create(CreateMode.EPHEMERAL, "bikesvc", "127.0.0.1:1"));
+			bad.add(this.znodes.create(CreateMode.EPHEMERAL, "bikesvc", RefusingPort.address()));
 			// All of it is read again at once.
 			this.ensemble.closeSession(this.consumer.session());
 			restart(leader());

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.roster.ensemble.RefusingPort;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.ObjectNode;
@@ -55,12 +56,12 @@ final class HiddenCalls {
 			"Address":"127.0.0.1","Port":9001,"Tags":["a"],"Meta":{"zone":"a"},"Check":{"TTL":"10s"}}
 			PUT /v1/agent/service/deregister/{id}
 			PUT /v1/agent/service/maintenance/{id}?enable
-			PUT /v1/agent/check/register {"Name":"siege-a","ServiceID":"siege-b","TCP":"127.0.0.1:9001",\
+			PUT /v1/agent/check/register {"Name":"siege-a","ServiceID":"siege-b","TCP":"%s",\
 			"Interval":"1s","Timeout":"1m"}
 			PUT /v1/agent/check/deregister/{id}
 			PUT /v1/agent/check/pass/{id}?note
 			PUT /v1/agent/check/update/{id} {"Status":"critical","Output":"a"}
-			""";
+			""".formatted(RefusingPort.address());
 
 	private HiddenCalls() {
 	}

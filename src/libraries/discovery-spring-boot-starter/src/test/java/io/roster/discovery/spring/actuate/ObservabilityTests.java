@@ -17,6 +17,7 @@ import io.roster.discovery.registration.Registration;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ThrowingRunnable;
@@ -30,7 +31,6 @@ import tools.jackson.databind.json.JsonMapper;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.Status;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.util.TestSocketUtils;
 import org.springframework.web.client.ResourceAccessException;
 import org.springframework.web.client.RestClient;
 
@@ -122,10 +122,9 @@ class ObservabilityTests {
 		await(() -> assertThat(instances("scooters")).isEmpty());
 	}
 
-	/** Nothing listens on port 1. */
 	@Test
 	void aRefusingInstanceIsCountedAndShownAsEjected() {
-		Registration registration = registrar.register("dead", InstanceData.at("127.0.0.1", 1));
+		Registration registration = registrar.register("dead", InstanceData.at("127.0.0.1", RefusingPort.shared()));
 		await(() -> assertThat(endpoint("/dead").path("instances").get(0).path("routable").asBoolean()).isTrue());
 		assertThat(endpoint("/dead").path("instances").get(0).path("passedOverForMs").isNumber()).isFalse();
 		await(() -> {
@@ -161,7 +160,7 @@ class ObservabilityTests {
 	}
 
 	private static Registration registerAndCall(String lane) {
-		int closedPort = TestSocketUtils.findAvailableTcpPort();
+		int closedPort = RefusingPort.shared();
 		Registration registration = registrar.register("bikes@" + lane, InstanceData.at("127.0.0.1", closedPort));
 		await(() -> {
 			TestApplication.client(application)

@@ -9,6 +9,7 @@ import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.RosterDiscoveryClient;
 import io.roster.discovery.spring.loadbalancer.RosterLoadBalancerAutoConfiguration;
 import io.roster.discovery.spring.registration.RosterRegistrationAutoConfiguration;
+import io.roster.ensemble.RefusingPort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,8 +35,8 @@ import org.springframework.context.annotation.Configuration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The conditions of what shows how discovery stands, without an ensemble: nothing listens
- * on port 1.
+ * The conditions of what shows how discovery stands, without an ensemble: its port
+ * refuses connections.
  */
 @Tag("slow")
 class RosterActuatorAutoConfigurationTests {
@@ -44,9 +45,9 @@ class RosterActuatorAutoConfigurationTests {
 		.withInitializer((context) -> new DefaultsEnvironmentPostProcessor()
 			.postProcessEnvironment(context.getEnvironment(), new SpringApplication()))
 		.withUserConfiguration(Application.class)
-		.withPropertyValues("spring.application.name=bikes", "spring.cloud.zookeeper.connect-string=127.0.0.1:1",
-				"roster.discovery.startup-wait=0s", "spring.jmx.enabled=true",
-				"management.endpoints.jmx.exposure.include=*");
+		.withPropertyValues("spring.application.name=bikes",
+				"spring.cloud.zookeeper.connect-string=" + RefusingPort.address(), "roster.discovery.startup-wait=0s",
+				"spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=*");
 
 	/**
 	 * Roster's auto-configurations and those that they need. They start in a fraction of
@@ -58,7 +59,7 @@ class RosterActuatorAutoConfigurationTests {
 				RosterActuatorAutoConfiguration.class, RosterLoadBalancerAutoConfiguration.class,
 				ZookeeperDiscoveryAutoConfiguration.class, ZookeeperDependenciesAutoConfiguration.class,
 				UtilAutoConfiguration.class))
-		.withPropertyValues("spring.cloud.zookeeper.connect-string=127.0.0.1:1",
+		.withPropertyValues("spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
 				"spring.cloud.zookeeper.block-until-connected-wait=0", "roster.discovery.startup-wait=0s",
 				"spring.jmx.enabled=true", "management.endpoints.jmx.exposure.include=*");
 
@@ -121,7 +122,7 @@ class RosterActuatorAutoConfigurationTests {
 	@Test
 	void theEndpointIsNotExposedOverHttpUnlessTheApplicationSaysSo() {
 		new WebApplicationContextRunner().withUserConfiguration(Application.class)
-			.withPropertyValues("spring.cloud.zookeeper.connect-string=127.0.0.1:1",
+			.withPropertyValues("spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
 					"spring.cloud.service-registry.auto-registration.enabled=false",
 					"spring.cloud.zookeeper.block-until-connected-wait=0", "roster.discovery.startup-wait=0s")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(RosterEndpoint.class));
@@ -130,7 +131,7 @@ class RosterActuatorAutoConfigurationTests {
 	@Test
 	void aReactiveApplicationHasTheEndpointAndTheHealthIndicator() {
 		new ReactiveWebApplicationContextRunner().withUserConfiguration(Application.class)
-			.withPropertyValues("spring.cloud.zookeeper.connect-string=127.0.0.1:1",
+			.withPropertyValues("spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
 					"spring.cloud.service-registry.auto-registration.enabled=false",
 					"spring.cloud.zookeeper.block-until-connected-wait=0", "roster.discovery.startup-wait=0s",
 					"management.endpoints.web.exposure.include=roster")

@@ -15,6 +15,7 @@ import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.discovery.spring.Peer;
 import io.roster.discovery.spring.ScriptedPeer;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterAll;
@@ -69,7 +70,7 @@ class ReserveTests {
 				Peer abroad = Peer.answeringAtOnce();
 				Peer back = Peer.answeringAtOnce()) {
 			// A dead instance of the reserve is ejected like any other.
-			reserve(Map.of("dead", InstanceData.at("127.0.0.1", 1), "alive",
+			reserve(Map.of("dead", InstanceData.at("127.0.0.1", RefusingPort.shared()), "alive",
 					InstanceData.at("127.0.0.1", abroad.port())));
 			String first = callers.register(this.service, home.port());
 			assertThat(answers(client)).containsOnly(home.port());
@@ -81,7 +82,7 @@ class ReserveTests {
 			reserve(Map.of("alive", InstanceData.at("127.0.0.1", abroad.port())));
 			// More than a request has attempts.
 			for (int i = 0; i < 12; i++) {
-				callers.register(this.service, 1);
+				callers.register(this.service, RefusingPort.shared());
 			}
 			assertThat(answers(client)).containsOnly(abroad.port());
 
@@ -155,7 +156,8 @@ class ReserveTests {
 			// More than a request has attempts.
 			reserve(IntStream.range(0, 12)
 				.boxed()
-				.collect(Collectors.toMap(String::valueOf, (id) -> InstanceData.at("127.0.0.1", 1))));
+				.collect(Collectors.toMap(String::valueOf,
+						(id) -> InstanceData.at("127.0.0.1", RefusingPort.shared()))));
 			await().until(() -> answers(patient, ClientKind.REST_CLIENT).stream().allMatch((to) -> to == home.port()));
 		}
 	}
@@ -166,7 +168,7 @@ class ReserveTests {
 			reserve(Map.of("alive", InstanceData.at("127.0.0.1", abroad.port())));
 			callers.register(this.service, home.port());
 			for (int i = 0; i < 12; i++) {
-				callers.register(this.service + "@canary", 1);
+				callers.register(this.service + "@canary", RefusingPort.shared());
 			}
 			URI uri = ClientKind.uri(this.service);
 			assertThat(IntStream.range(0, 20)

@@ -13,6 +13,7 @@ import io.roster.discovery.spring.loadbalancer.feign.FailoverFeignClient;
 import io.roster.discovery.spring.loadbalancer.instances.DirectoryInstanceListSupplier;
 import io.roster.discovery.spring.loadbalancer.reactive.FailoverExchangeFilter;
 import io.roster.discovery.spring.loadbalancer.reactive.InstanceConnector;
+import io.roster.ensemble.RefusingPort;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,8 +54,8 @@ import org.springframework.web.reactive.function.client.WebClient;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The load balancer's conditions, without an ensemble: nothing listens on port 1. Spring
- * Retry is there unless it is hidden.
+ * The load balancer's conditions, without an ensemble: its port refuses connections.
+ * Spring Retry is there unless it is hidden.
  */
 @Tag("slow")
 class RosterLoadBalancerAutoConfigurationTests {
@@ -65,8 +66,8 @@ class RosterLoadBalancerAutoConfigurationTests {
 		.withInitializer((context) -> new DefaultsEnvironmentPostProcessor()
 			.postProcessEnvironment(context.getEnvironment(), new SpringApplication()))
 		.withUserConfiguration(Application.class)
-		.withPropertyValues("spring.application.name=bikes", "spring.cloud.zookeeper.connect-string=127.0.0.1:1",
-				"roster.discovery.startup-wait=0s");
+		.withPropertyValues("spring.application.name=bikes",
+				"spring.cloud.zookeeper.connect-string=" + RefusingPort.address(), "roster.discovery.startup-wait=0s");
 
 	@Test
 	void readsTheDirectoryAndChoosesByLeastRequests() {

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -210,7 +211,8 @@ class RegistrationTests {
 	@Test
 	void anApplicationThatCallsNobodyStartsAtOnceWithoutAnEnsemble() {
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "lonely",
-				"spring.cloud.zookeeper.connect-string=127.0.0.1:1", "roster.discovery.startup-wait=1h")) {
+				"spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
+				"roster.discovery.startup-wait=1h")) {
 			assertThat(context.isRunning()).isTrue();
 		}
 	}

@@ -3,7 +3,6 @@ package io.roster.discovery.spring.loadbalancer.feign;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
-import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +18,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -74,8 +74,6 @@ class OwnFeignClientTests {
 
 	private final LoadBalancerClientFactory factory = context.getBean(LoadBalancerClientFactory.class);
 
-	private final Socket refusing = new Socket();
-
 	private HttpServer server;
 
 	@BeforeAll
@@ -93,7 +91,6 @@ class OwnFeignClientTests {
 
 	@BeforeEach
 	void startInstances() throws IOException {
-		this.refusing.bind(new InetSocketAddress("127.0.0.1", 0));
 		this.server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
 		this.server.createContext("/", (exchange) -> {
 			this.receivedBaggage.add(exchange.getRequestHeaders().getFirst("baggage"));
@@ -104,16 +101,15 @@ class OwnFeignClientTests {
 			exchange.close();
 		});
 		this.server.start();
-		for (int port : List.of(this.refusing.getLocalPort(), this.server.getAddress().getPort())) {
+		for (int port : List.of(RefusingPort.shared(), this.server.getAddress().getPort())) {
 			context.getBean(Registrar.class).register(this.service, InstanceData.at("127.0.0.1", port));
 		}
 		await().until(() -> context.getBean(ServiceLookup.class).routable(this.service).size() == 2);
 	}
 
 	@AfterEach
-	void stopInstances() throws IOException {
+	void stopInstances() {
 		this.server.stop(0);
-		this.refusing.close();
 	}
 
 	@Test

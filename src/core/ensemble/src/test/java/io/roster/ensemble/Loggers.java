@@ -1,4 +1,4 @@
-package io.roster.locks;
+package io.roster.ensemble;
 
 import java.time.Duration;
 
@@ -30,6 +30,7 @@ public final class Loggers {
 	 */
 	public static Logger of(String name) {
 		Awaitility.await()
+			.pollDelay(Duration.ZERO)
 			.atMost(Duration.ofSeconds(30))
 			.until(() -> LoggerFactory.getILoggerFactory() instanceof LoggerContext);
 		return (Logger) LoggerFactory.getLogger(name);
