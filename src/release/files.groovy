@@ -1,5 +1,6 @@
 // Attaches the files for the release page. Maven signs and deploys what is attached.
-def root = new File(project.basedir, '../..')
+// The GPG plugin cannot write the signature of a file whose path has '..'.
+def root = project.basedir.parentFile.parentFile
 def attach = { String type, String classifier, File file ->
     session.lookup('org.apache.maven.project.MavenProjectHelper').attachArtifact(project, type, classifier, file)
 }
