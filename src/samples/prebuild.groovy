@@ -62,7 +62,7 @@ if (otherVersions) {
 
 // An application that has ZooKeeper without Roster, and only its tests use Roster. See postbuild.groovy.
 copy('first-caller', 'plain') { pom ->
-    pom.replaceFirst(/io\.roster(<.groupId>\s*<artifactId>)roster-discovery-spring-boot-starter/,
+    pom.replaceFirst(/[\w.-]+(<.groupId>\s*<artifactId>)roster-discovery-spring-boot-starter/,
             'org.springframework.cloud$1spring-cloud-starter-zookeeper-discovery')
         .replaceFirst('<properties>', '<properties><maven.test.skip>true</maven.test.skip>')
 }
