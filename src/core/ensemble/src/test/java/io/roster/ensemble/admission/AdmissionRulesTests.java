@@ -107,6 +107,25 @@ class AdmissionRulesTests {
 		}
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "A, B B, true", "A, A B, false", "A, B NEW, false", "A, B B A, false", "A, B B B A, true",
+			"NONE, B B, false", "NEW, B B, false", "SINGLE, B B, false" })
+	void onlyAMajorityOfAnotherInstallationOutnumbersAMember(String own, String others, boolean outnumbered) {
+		List<Greeting> greetings = new ArrayList<>();
+		for (String word : others.split(" ")) {
+			greetings.add(
+					new Greeting(greetings.size() + 2, Activity.RUNS, data(word).content(), data(word).installation()));
+		}
+		Peers peers = new Peers(greetings, List.of(), false, List.of());
+		assertThat(rules(1, greetings.size() + 1, 0).isOutnumbered(data(own), peers)).isEqualTo(outnumbered);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "1, true", "2, false", "3, false", "4, false" })
+	void neitherALaterVoterNorAnObserverIsTheFirstMember(int memberId, boolean first) {
+		assertThat(rules(memberId, 3, 1).isFirstMember()).isEqualTo(first);
+	}
+
 	private static String decideWithTwoObservers(int memberId, int voters, int runningVoters) {
 		MemberData data = data("A");
 		List<Greeting> greetings = IntStream.rangeClosed(1, runningVoters)
@@ -139,6 +158,7 @@ class AdmissionRulesTests {
 		if (admission instanceof Admission.Wait wait) {
 			return (wait.needsOperator() ? "refuse: " : "wait: ") + wait.reason().replace('\\', '/');
 		}
+		assertThat(admission).isNotNull();
 		return (admission instanceof Admission.WithVote) ? "vote" : "copy";
 	}
 

@@ -132,6 +132,31 @@ class SessionsTests {
 		}))).as(issuer).returns(name, Session::name).returns(Role.OPERATOR, Session::role);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "viewer, VIEWER", "client, CLIENT", "operator, OPERATOR" })
+	void aSessionGetsTheRoleThatTheIssuerReportsLater(String claim, Role role) {
+		assertThat(this.sessions.updateRole(this.ada, Map.of("roles", claim)))
+			.isEqualTo(new Session(this.ada.id(), "ada", role));
+	}
+
+	@Test
+	void anExpiredTokenIdentifiesItsSessionForTheSignOut() {
+		String expired = after(Duration.ofMinutes(-30)).issueTokens(this.ada, ISSUER_DATA).token();
+		assertRefused(this.sessions, expired);
+		assertThat(this.sessions.find(expired)).isEqualTo(this.ada);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "roles", "teams", "groups" })
+	void aWordOfAnotherGroupGrantsNoRole(String claim) {
+		Sessions company = new Sessions(properties(this.key, "sub", claim, List.of("admins", "CN=ops", "DC=example")),
+				(id) -> false, Clock.systemUTC());
+		assertThat(company.begin(Map.of("sub", "ada", claim, "CN=ops,DC=example")).role()).isEqualTo(Role.OPERATOR);
+		assertThatIllegalArgumentException()
+			.isThrownBy(() -> company.begin(Map.of("sub", "bob", claim, "printer admins")))
+			.withMessageContaining("'bob' has no role here");
+	}
+
 	@Test
 	void aShortKeyIsRefused() {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
