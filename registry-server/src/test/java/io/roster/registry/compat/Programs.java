@@ -1,10 +1,9 @@
 package io.roster.registry.compat;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -46,10 +45,10 @@ public final class Programs {
 	}
 
 	private static Optional<String> search(String name, String... check) {
-		return Stream.of(String.valueOf(System.getenv("PATH")).split(":"))
-			.map((folder) -> Path.of(folder, name))
-			.filter(Files::isExecutable)
-			.map(Path::toString)
+		return Stream.of(String.valueOf(System.getenv("PATH")).split(File.pathSeparator))
+			.map((folder) -> new File(folder, name))
+			.filter(File::canExecute)
+			.map(File::toString)
 			.filter((program) -> succeeds(program, check))
 			.findFirst();
 	}

@@ -1,5 +1,6 @@
 package io.roster.registry.console;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -40,7 +41,8 @@ class ConsoleFilesTests {
 	void thePageNamesEveryFileSoThatNoneWaitsForAnother() throws IOException {
 		Set<String> named = all(LINK, Files.readString(ROOT.resolve("index.html"))).collect(Collectors.toSet());
 		try (Stream<Path> files = Files.walk(ROOT.resolve("assets"))) {
-			assertThat(files.filter(Files::isRegularFile).map((file) -> ROOT.relativize(file).toString()))
+			assertThat(files.filter(Files::isRegularFile)
+				.map((file) -> ROOT.relativize(file).toString().replace(File.separatorChar, '/')))
 				.containsExactlyInAnyOrderElementsOf(named);
 		}
 	}

@@ -21,14 +21,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 public record Run(int code, String out, String err) {
 
 	public static Run of(String... args) {
+		// In Git Bash on Windows, picocli colors the help even without a terminal.
+		System.setProperty("picocli.ansi", "false");
 		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		int code = Roster.run(new Terminal(out, err), args);
-		return new Run(code, text(out), text(err));
-	}
-
-	private static String text(ByteArrayOutputStream output) {
-		return output.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
+		return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
 	}
 
 	/** The lines of a run that must have succeeded. */

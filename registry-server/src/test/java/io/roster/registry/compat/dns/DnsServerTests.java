@@ -282,18 +282,23 @@ class DnsServerTests {
 
 	/**
 	 * Clients drop an answer from another address. Each address of this machine is asked
-	 * from each other one.
+	 * from each other one on Linux. Other systems may not route between their interfaces.
 	 */
 	@Test
 	void anAnswerComesFromTheAddressThatWasAsked() throws Exception {
-		List<InetAddress> machine = NetworkInterface.networkInterfaces()
-			.flatMap(NetworkInterface::inetAddresses)
-			.filter((address) -> !address.isLinkLocalAddress())
-			.toList();
+		List<InetAddress> machine = new ArrayList<>();
+		for (NetworkInterface network : NetworkInterface.networkInterfaces().toList()) {
+			// A VPN may send even the packets for its own address into the tunnel.
+			if (network.isUp() && !network.isPointToPoint()) {
+				network.inetAddresses().filter((address) -> !address.isLinkLocalAddress()).forEach(machine::add);
+			}
+		}
+		assertThat(machine).isNotEmpty();
 		try (DnsServer everywhere = server(directory, "0.0.0.0", 2)) {
 			everywhere.start();
 			for (InetAddress asked : machine) {
-				for (InetAddress client : machine) {
+				List<InetAddress> clients = OS.LINUX.isCurrentOs() ? machine : List.of(asked);
+				for (InetAddress client : clients) {
 					if (asked.getClass() == client.getClass()) {
 						assertAnswers(everywhere, asked, client);
 					}

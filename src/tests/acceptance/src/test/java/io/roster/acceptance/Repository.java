@@ -32,6 +32,16 @@ public final class Repository {
 	}
 
 	/**
+	 * Returns the name of a file in the checkout.
+	 * @param file an absolute path, or a path from the root
+	 * @return the path from the root, with slashes on every system
+	 */
+	public static String name(Path file) {
+		Path root = root();
+		return root.relativize(root.resolve(file)).toString().replace(File.separatorChar, '/');
+	}
+
+	/**
 	 * The modules of a checkout, without those inside of another module.
 	 * @param root the folder of the root pom, also that of a release
 	 * @return their folders

@@ -1,5 +1,6 @@
 package io.roster.discovery.spring;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ class AheadOfTimeTests {
 		assertThat(sources).anyMatch((source) -> source.contains("any_service"))
 			.anyMatch((source) -> source.contains("zoned"));
 		List<String> arguments = new ArrayList<>(List.of("-d", folder + "/classes", "-cp",
-				folder + "/classes:" + System.getProperty("java.class.path")));
+				folder + "/classes" + File.pathSeparator + System.getProperty("java.class.path")));
 		arguments.addAll(sources);
 		assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new)))
 			.isZero();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.lang.ProcessBuilder.Redirect;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 
@@ -27,7 +28,7 @@ public final class PeerProcess implements Peer {
 	public static PeerProcess start() {
 		try {
 			String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-			String classes = Path.of(PeerProcess.class.getProtectionDomain().getCodeSource().getLocation().getPath())
+			String classes = Path.of(PeerProcess.class.getProtectionDomain().getCodeSource().getLocation().toURI())
 				.toString();
 			Process process = new ProcessBuilder(java, "-XX:TieredStopAtLevel=1", "-cp", classes,
 					PeerProcess.class.getName())
@@ -38,6 +39,9 @@ public final class PeerProcess implements Peer {
 		}
 		catch (IOException ex) {
 			throw new UncheckedIOException(ex);
+		}
+		catch (URISyntaxException ex) {
+			throw new IllegalStateException(ex);
 		}
 	}
 

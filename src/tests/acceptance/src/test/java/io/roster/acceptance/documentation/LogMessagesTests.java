@@ -40,7 +40,7 @@ class LogMessagesTests {
 	private static String code() throws IOException {
 		StringBuilder code = new StringBuilder();
 		for (Path file : SourceFiles.in(Repository.root())) {
-			if (file.toString().matches(".*/src/main/java/.*\\.java")) {
+			if (Repository.name(file).matches(".*/src/main/java/.*\\.java")) {
 				code.append(Files.readString(file));
 			}
 		}

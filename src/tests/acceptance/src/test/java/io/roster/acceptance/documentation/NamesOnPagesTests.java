@@ -56,9 +56,7 @@ class NamesOnPagesTests {
 	 */
 	private static Set<String> names(Pattern name) throws IOException {
 		Path root = Repository.root();
-		Stream<Path> pages = SourceFiles.in(root)
-			.stream()
-			.filter((file) -> root.relativize(file).toString().matches(PAGES));
+		Stream<Path> pages = SourceFiles.in(root).stream().filter((file) -> Repository.name(file).matches(PAGES));
 		return name.matcher(texts(pages)).results().map((match) -> match.group(1)).collect(Collectors.toSet());
 	}
 

@@ -59,7 +59,7 @@ record Page(Path file, String text) {
 		return LINK.matcher(this.text)
 			.results()
 			.flatMap((link) -> problem(link.group(1)).stream()
-				.map((problem) -> "%s:%d: %s".formatted(name(this.file), line(link.start()), problem)))
+				.map((problem) -> "%s:%d: %s".formatted(Repository.name(this.file), line(link.start()), problem)))
 			.toList();
 	}
 
@@ -70,20 +70,18 @@ record Page(Path file, String text) {
 		String[] parts = link.split("#", 2);
 		Path target = parts[0].isEmpty() ? this.file : this.file.resolveSibling(parts[0]).normalize();
 		if (!Files.exists(target)) {
-			return Optional.of("the link '%s' leads to %s, which does not exist".formatted(link, name(target)));
+			return Optional
+				.of("the link '%s' leads to %s, which does not exist".formatted(link, Repository.name(target)));
 		}
 		if (parts.length == 2 && !read(target).anchors().contains(parts[1])) {
-			return Optional.of("the link '%s' leads to a heading that %s does not have".formatted(link, name(target)));
+			return Optional
+				.of("the link '%s' leads to a heading that %s does not have".formatted(link, Repository.name(target)));
 		}
 		return Optional.empty();
 	}
 
 	private int line(int position) {
 		return lines(this.text.substring(0, position)) + 1;
-	}
-
-	private static String name(Path file) {
-		return Repository.root().relativize(file).toString();
 	}
 
 	private static int lines(String text) {

@@ -38,7 +38,7 @@ class PropertiesPageTests {
 				.hasSizeGreaterThan(15))
 			.map(PropertiesPageTests::row)
 			.toList();
-		GeneratedSection.verify("reference/properties.md", module.toString(),
+		GeneratedSection.verify("reference/properties.md", Repository.name(module),
 				"| property, type | default | meaning |\n|---|---|---|\n" + String.join("\n", rows));
 	}
 
