@@ -24,6 +24,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,12 +33,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Replaces each process of an installation with this build, and then with its release
- * again, while clients of all releases and of this build use the installation.
- * <p>
- * One installation serves all releases: it has a server of each. So each release is
- * replaced by this build, returns, and runs beside this build.
+ * again, while clients of both use the installation.
  */
 @Tag("upgrade")
+@ParameterizedClass
+@MethodSource("releases")
 class UpgradeIT {
 
 	private static final Logger log = LoggerFactory.getLogger(UpgradeIT.class);
@@ -44,21 +45,21 @@ class UpgradeIT {
 	/** The answers and locks that each client gets between two restarts. */
 	private static final int BETWEEN = 10;
 
-	/** Multiplied by the number of builds, to leave processor time for the restarts. */
-	private static final Duration CALL_PAUSE = Duration.ofMillis(50);
+	/** Leaves processor time for the restarts. */
+	private static final Duration CALL_PAUSE = Duration.ofMillis(100);
 
-	/** Also multiplied by the number of builds. */
-	private static final Duration LOCK_PAUSE = Duration.ofMillis(250);
+	private static final Duration LOCK_PAUSE = Duration.ofMillis(500);
+
+	private final Release release;
 
 	private final List<AutoCloseable> open = new ArrayList<>();
 
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	private Path folder;
 
-	/** The release with which each server begins. */
-	private final List<Build> released = new ArrayList<>();
+	private Build released;
 
-	/** The releases, and this build. */
+	/** The release, and this build. */
 	private List<Build> builds;
 
 	private Build present;
@@ -78,24 +79,27 @@ class UpgradeIT {
 
 	}
 
-	/** A process that is replaced, and the release with which it begins. */
-	private record Part(Build release, Restart restart) {
+	UpgradeIT(Release release) {
+		this.release = release;
+	}
+
+	/**
+	 * Returns the oldest release and the last two, so that the test does not grow with
+	 * each release.
+	 */
+	static Stream<Release> releases() {
+		List<Release> tested = Release.tested();
+		return IntStream.range(0, tested.size()).filter((i) -> i == 0 || i >= tested.size() - 2).mapToObj(tested::get);
 	}
 
 	@BeforeEach
 	void install() throws Exception {
-		for (Release release : Release.tested()) {
-			this.released.add(Build.of(release));
-		}
+		this.released = Build.of(this.release);
 		this.present = Build.present();
-		this.builds = Stream.concat(this.released.stream(), Stream.of(this.present)).toList();
-		if (this.released.size() == 1) {
-			// One server must answer while the other is replaced.
-			this.released.add(this.released.get(0));
-		}
+		this.builds = List.of(this.released, this.present);
 		this.members = open(new Members(Files.createDirectories(this.folder.resolve("members"))));
 		for (int id = 1; id <= Members.COUNT; id++) {
-			this.members.start(releaseOfMember(id), id);
+			this.members.start(this.released, id);
 		}
 		this.members.awaitAll();
 		startServers();
@@ -106,22 +110,12 @@ class UpgradeIT {
 		awaitBikes((present) -> true);
 	}
 
-	/**
-	 * The oldest server uses the locks before the others start, as in a real upgrade. A
-	 * newer server would otherwise take the installation for a new one, and store a floor
-	 * for the fencing tokens, which the first release ignores.
-	 */
+	/** Starts two servers, because one must answer while the other is replaced. */
 	private void startServers() {
-		this.servers = replicas("src/server", this.released.subList(0, 1));
+		this.servers = replicas("src/server", List.of(this.released, this.released));
 		assertThat(this.servers
 			.call("/api/v1/locks/" + LockProgram.SHARED, (uri) -> Http.put(uri, "{\"kind\":\"READ_WRITE\"}"))
 			.status()).isEqualTo(200);
-		this.servers.start(this.released.subList(1, this.released.size()));
-	}
-
-	/** The first member has the last release. */
-	private Build releaseOfMember(int id) {
-		return this.released.get(Math.floorMod(-id, this.released.size()));
 	}
 
 	private Replicas replicas(String module, List<Build> builds, String... properties) {
@@ -160,24 +154,22 @@ class UpgradeIT {
 
 	@Test
 	void noCallFailsDuringARollingUpgradeAndRollback() throws Exception {
-		raiseTokensIfAllReleasesCope();
+		raiseTokensIfSupported();
 		List<LockUser> lockUsers = new ArrayList<>();
-		Duration pause = LOCK_PAUSE.multipliedBy(this.builds.size());
 		for (Build build : this.builds) {
-			lockUsers.add(open(LockUser.start(build, this.folder, pause, this.servers.urls())));
+			lockUsers.add(open(LockUser.start(build, this.folder, LOCK_PAUSE, this.servers.urls())));
 		}
 		List<Load> loads = loads();
-		for (Part part : Stream.concat(members(), servers()).toList()) {
-			replace(part.restart(), this.present, loads, lockUsers);
+		for (Restart part : Stream.concat(members(), servers()).toList()) {
+			replace(part, this.present, loads, lockUsers);
 		}
 		for (int i = 0; i < this.builds.size(); i++) {
 			int number = i;
 			Build next = this.builds.get((i + 1) % this.builds.size());
 			replace((build) -> restartBikes(build, number), next, loads, lockUsers);
 		}
-		// The servers keep their order: now the oldest release runs beside this build.
-		for (Part part : Stream.concat(servers(), members()).toList()) {
-			replace(part.restart(), part.release(), loads, lockUsers);
+		for (Restart part : Stream.concat(servers(), members()).toList()) {
+			replace(part, this.released, loads, lockUsers);
 		}
 		for (LockUser user : lockUsers) {
 			log.info("{} locks were taken and given back", user.turns());
@@ -189,8 +181,8 @@ class UpgradeIT {
 	 * Once a floor is stored, this build raises the fencing tokens at each new
 	 * connection. Without one it must not, because the first release ignores the floor.
 	 */
-	private void raiseTokensIfAllReleasesCope() {
-		if (!Release.tested().contains(Release.all().get(0))) {
+	private void raiseTokensIfSupported() {
+		if (!this.release.equals(Release.all().get(0))) {
 			Http.Answer raised = this.servers.call("/api/v1/ensemble/raise-tokens", (uri) -> Http.post(uri, "{}"));
 			assertThat(raised.status()).as(raised.body()).isEqualTo(204);
 		}
@@ -198,23 +190,21 @@ class UpgradeIT {
 
 	private List<Load> loads() {
 		String heartbeat = register() + "/heartbeat";
-		Duration pause = CALL_PAUSE.multipliedBy(this.builds.size());
 		List<Load> loads = new ArrayList<>();
 		this.consumers
-			.forEach((consumer) -> loads.add(open(Load.on(() -> Http.get(consumer.uri("/rides")), 1, pause))));
-		loads.add(open(Load.on(() -> this.servers.call("/api/v1/services/bikesvc", Http::get), 1, pause)));
-		loads.add(open(Load.on(() -> this.servers.call(heartbeat, (uri) -> Http.put(uri, "{}")), 1, pause)));
+			.forEach((consumer) -> loads.add(open(Load.on(() -> Http.get(consumer.uri("/rides")), 1, CALL_PAUSE))));
+		loads.add(open(Load.on(() -> this.servers.call("/api/v1/services/bikesvc", Http::get), 1, CALL_PAUSE)));
+		loads.add(open(Load.on(() -> this.servers.call(heartbeat, (uri) -> Http.put(uri, "{}")), 1, CALL_PAUSE)));
 		return loads;
 	}
 
-	private Stream<Part> members() {
-		return IntStream.rangeClosed(1, Members.COUNT)
-			.mapToObj((id) -> new Part(releaseOfMember(id), (build) -> this.members.restart(build, id)));
+	private Stream<Restart> members() {
+		return IntStream.rangeClosed(1, Members.COUNT).mapToObj((id) -> (build) -> this.members.restart(build, id));
 	}
 
-	private Stream<Part> servers() {
-		return IntStream.range(0, this.released.size())
-			.mapToObj((number) -> new Part(this.released.get(number), (build) -> this.servers.restart(build, number)));
+	private Stream<Restart> servers() {
+		return IntStream.range(0, this.servers.urls().size())
+			.mapToObj((number) -> (build) -> this.servers.restart(build, number));
 	}
 
 	private void replace(Restart restart, Build build, List<Load> loads, List<LockUser> lockUsers) throws Exception {
