@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.RefusingPort;
 
 /**
  * Inputs at the limits of what the documentation allows. {@link RecordReleaseIT} writes
@@ -91,7 +92,8 @@ final class AcceptedInputs {
 
 	/** Makes a call, and returns the status of the answer. */
 	static int send(RunningApplication server, String call) {
-		String[] parts = call.split(" ", 3);
+		// The server connects to the port of a health check.
+		String[] parts = call.replace("\"port\":2,", "\"port\":" + RefusingPort.shared() + ",").split(" ", 3);
 		return Http
 			.send(HttpRequest.newBuilder(server.uri(parts[1]))
 				.header("Content-Type", "application/json")
