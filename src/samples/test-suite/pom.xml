@@ -83,7 +83,7 @@
     </dependency>
     <dependency>
       <groupId>org.junit.platform</groupId>
-      <artifactId>junit-platform-launcher</artifactId>
+      <artifactId>junit-platform-reporting</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

@@ -1,8 +1,10 @@
 package com.example.billing;
 
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
+import java.nio.file.Path;
 import java.util.List;
 
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +18,7 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 import org.junit.platform.launcher.listeners.TestExecutionSummary.Failure;
+import org.junit.platform.reporting.legacy.xml.LegacyXmlReportGeneratingListener;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -58,7 +61,9 @@ class AnyOrderTests {
 			.configurationParameter("junit.jupiter.execution.parallel.config.strategy", "fixed")
 			.configurationParameter("junit.jupiter.execution.parallel.config.fixed.parallelism", "4");
 		var results = new SummaryGeneratingListener();
-		LauncherFactory.create().execute(request.build(), results);
+		var report = new LegacyXmlReportGeneratingListener(Path.of("target", "order-" + seed + "-reports"),
+				new PrintWriter(System.err, true));
+		LauncherFactory.create().execute(request.build(), results, report);
 		assertThat(results.getSummary().getFailures()).extracting(Failure::getException).isEmpty();
 		assertThat(results.getSummary().getTestsSucceededCount()).isEqualTo(23);
 		assertThat(production.accept()).as("a connection to production").isNull();
