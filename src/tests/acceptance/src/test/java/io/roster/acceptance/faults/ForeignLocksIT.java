@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
@@ -31,7 +32,8 @@ import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.condition.EnabledIf;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @Tag("faults")
 @Tag("foreign")
+@Tag("programs")
 @EnabledIf(value = "io.roster.acceptance.faults.ForeignProgramsIT#aProgramIsGiven",
 		disabledReason = "no foreign program is given: name commands with -Dforeign.go and -Dforeign.python")
 @TestInstance(Lifecycle.PER_CLASS)
@@ -77,8 +80,14 @@ class ForeignLocksIT {
 		this.ensemble.close();
 	}
 
+	static Stream<Arguments> locks() {
+		return ForeignProgramsIT.givenLanguages()
+			.flatMap((language) -> Stream.of(Arguments.of(language, "/locks", "bike"),
+					Arguments.of(language, "/root", "lock")));
+	}
+
 	@ParameterizedTest
-	@CsvSource({ "go, /locks, bike", "python, /locks, bike", "go, /root, lock", "python, /root, lock" })
+	@MethodSource("locks")
 	void foreignProgramsShareALockQueueWithCuratorAndRest(String language, String root, String lock) throws Exception {
 		String command = ForeignProgramsIT.requireCommand(language);
 		String path = root + "/" + lock;

@@ -114,7 +114,11 @@ class ForeignProgramsIT {
 	}
 
 	static boolean aProgramIsGiven() {
-		return Stream.of("go", "python").map(ForeignProgramsIT::command).anyMatch((command) -> !command.isBlank());
+		return givenLanguages().findAny().isPresent();
+	}
+
+	static Stream<String> givenLanguages() {
+		return Stream.of("go", "python").filter((language) -> !command(language).isBlank());
 	}
 
 	static String requireCommand(String language) {

@@ -4,9 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 
-import io.roster.locks.LockKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -99,18 +97,6 @@ final class Acquisition {
 		}
 		long end = Math.min(this.until, this.releaseSent);
 		return (this.granted.at() < end) ? new Hold(this, this.granted.token(), this.granted.at(), end) : null;
-	}
-
-	/**
-	 * For each lock that is no semaphore, a line that {@code src/test/porcupine} reads.
-	 */
-	Stream<String> exclusions() {
-		Hold hold = hold();
-		return (hold == null) ? Stream.empty()
-				: locks().stream()
-					.filter((lock) -> Fleet.kind(lock) != LockKind.SEMAPHORE)
-					.map((lock) -> "%s %d %b %d %d %d %d".formatted(lock, number(), aim().shares(lock), hold.token(),
-							this.called.at(), hold.from(), hold.until()));
 	}
 
 	/** When the acquire ended, {@code null} if it did not. */

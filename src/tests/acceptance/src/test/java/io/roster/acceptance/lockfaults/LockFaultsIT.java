@@ -76,14 +76,13 @@ class LockFaultsIT {
 		if (!Boolean.getBoolean("lock-faults.hosts")) {
 			run(null);
 		}
-		else if (Hosts.available()) {
+		else {
+			assertThat(Hosts.available())
+				.as("Partitions need Linux, root and iproute2. To run without them: -Dlock-faults.hosts=false")
+				.isTrue();
 			try (Hosts hosts = Hosts.make(Members.COUNT + 2)) {
 				run(hosts);
 			}
-		}
-		else {
-			log.warn("There will be no partitions: they need Linux, root and iproute2");
-			run(null);
 		}
 	}
 
@@ -219,8 +218,6 @@ class LockFaultsIT {
 	private void write(List<Event> events, TransactionLogs.Content logs) throws IOException {
 		Files.write(this.report.resolve("history-" + this.seed + ".txt"),
 				Stream.of(events, logs.places(), logs.locks()).flatMap(List::stream).map(Object::toString).toList());
-		Files.write(this.report.resolve("holds-" + this.seed + ".txt"),
-				Acquisition.of(events).values().stream().flatMap(Acquisition::exclusions).toList());
 	}
 
 }

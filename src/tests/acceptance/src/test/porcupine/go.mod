@@ -1,5 +1,0 @@
-module roster/porcupine
-
-go 1.16
-
-require github.com/anishathalye/porcupine v1.3.0
