@@ -29,6 +29,8 @@ class CiScriptsTests {
 
 	private static final String PROFILE = "(?s)<profile>.*?<id>([\\w-]+)</id>";
 
+	private static final String SELECTED_TAGS = "(?m)(?:^tags='|^ .* suite )([\\w|-]+)";
+
 	private final Path root = Repository.root();
 
 	@Test
@@ -51,11 +53,40 @@ class CiScriptsTests {
 		assertThat(listed("`" + script + "`")).isEqualTo(selectedBy(script));
 	}
 
+	@Test
+	void eachPartOfTheReleaseCheckRunsByDefaultAndHasAJobAndARow() throws IOException {
+		String script = read(".ci/release");
+		Set<String> parts = find("(?m)^part-([\\w-]+)\\(\\)", script.replace('_', '-'));
+
+		assertThat(parts).isNotEmpty()
+			.isEqualTo(find("(?m)^parts=\\((.*)\\)", script))
+			.isEqualTo(find("part: \\[(.*)]", read(".github/workflows/release-check.yml")))
+			.isEqualTo(find("(?m)^\\| `\\.ci/release ([\\w-]+)` ", read("src/docs/how-to/develop.md")));
+	}
+
+	@Test
+	void eachTestThatTheGuaranteesOfTheLocksCiteRunsInAScript() throws IOException {
+		Set<String> scripted = find(SELECTED_TAGS, read(".ci/run") + read(".ci/release"));
+		List<Path> tests = files(".*(Tests|IT)\\.java");
+		Set<String> cited = find("`(\\w+(?:Tests|IT))`", read("src/docs/explanation/locks.md"));
+
+		assertThat(cited).isNotEmpty()
+			.allSatisfy((name) -> assertThat(tests).as(name).anyMatch((file) -> file.endsWith(name + ".java")));
+		for (Path file : files(".*/(" + String.join("|", cited) + ")(?<=IT)\\.java")) {
+			Set<String> tags = find("(?m)^" + TAG, Files.readString(file));
+			if (tags.contains("foreign")) {
+				// That part leaves out the tests that need foreign programs.
+				tags.remove("faults");
+			}
+			assertThat(tags).as("the tags of %s", file).containsAnyElementsOf(scripted);
+		}
+	}
+
 	/** The profile {@code slow} does not select such a class, whatever its tag is. */
 	@Test
 	void eachClassWithRealProcessesHasATagThatSelectsIt() throws IOException {
 		Set<String> groups = listed("by hand");
-		groups.addAll(find("tags='(.*)'", read(".ci/run") + read(".ci/release")));
+		groups.addAll(find(SELECTED_TAGS, read(".ci/run") + read(".ci/release")));
 		assertThat(files(".*IT\\.java")).isNotEmpty()
 			.allSatisfy(
 					(file) -> assertThat(find("(?m)^" + TAG, Files.readString(file))).containsAnyElementsOf(groups));
@@ -96,8 +127,12 @@ class CiScriptsTests {
 	}
 
 	private Set<String> selectedBy(String script) throws IOException {
-		Set<String> names = find("(?:tags='| -P)([\\w,|-]+)", read(script));
+		Set<String> names = find(SELECTED_TAGS, read(script));
+		names.addAll(find(" -P([\\w,-]+)", read(script)));
 		// Properties activate these.
+		if (read(script).contains("-Dsuite=")) {
+			names.addAll(List.of("suite", "lock-faults-suite", "upgrade-suite"));
+		}
 		if (!read(script).contains("-Dlibraries")) {
 			names.add("applications");
 		}
@@ -129,7 +164,7 @@ class CiScriptsTests {
 		Pattern.compile(pattern)
 			.matcher(text)
 			.results()
-			.forEach((match) -> names.addAll(List.of(match.group(1).split("[,|]"))));
+			.forEach((match) -> names.addAll(List.of(match.group(1).split("[,| ]+"))));
 		return names;
 	}
 

@@ -1,0 +1,18 @@
+name: Release check
+
+on:
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  release:
+    strategy:
+      fail-fast: false
+      matrix:
+        part: [images, versions, faults, lock-faults, migration, upgrade, console, programs, simulation, second-jdk]
+    uses: ./.github/workflows/script.yml
+    with:
+      command: .ci/release ${{ matrix.part }}
+      name: ${{ matrix.part }}

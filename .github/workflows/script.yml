@@ -1,0 +1,67 @@
+# Runs a script of .ci on Debian, for the other workflows.
+name: Script
+
+on:
+  workflow_call:
+    inputs:
+      command:
+        description: The script and its arguments.
+        type: string
+        required: true
+      name:
+        description: Names the job's cache and artifact.
+        type: string
+        required: true
+
+permissions:
+  contents: read
+
+jobs:
+  script:
+    runs-on: ubuntu-latest
+    # The scripts install Debian's packages, and some tests make network namespaces.
+    container:
+      image: debian:12
+      env:
+        # Without it, JDK 17 takes file names and arguments for ASCII.
+        LANG: C.UTF-8
+      options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined
+    timeout-minutes: 90
+    steps:
+      - run: apt-get update -q && apt-get install -qy --no-install-recommends bzip2 ca-certificates curl git unzip
+      - uses: actions/checkout@v5
+        with:
+          # The API is compared with the last release's commit.
+          fetch-depth: 0
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          # The last one is the default.
+          java-version: |
+            25
+            17
+      # For ESLint, and for clients of Eureka and Consul in Node.js.
+      - uses: actions/setup-node@v5
+        with:
+          node-version: 22
+      # For ShellCheck, MySQL, Consul and Gradle.
+      - uses: mamba-org/setup-micromamba@v2
+      - run: git config --global --add safe.directory "$PWD"
+      - uses: actions/cache@v4
+        with:
+          # The second one has the libraries of the samples, for all releases of Spring Boot.
+          path: |
+            /root/.m2/repository
+            src/samples/target/repository
+          key: maven-${{ inputs.name }}-${{ hashFiles('**/pom.xml') }}
+          restore-keys: maven-
+      - run: ROSTER_SECOND_JDK="$JAVA_HOME_25_X64" ${{ inputs.command }}
+        shell: bash
+      - uses: actions/upload-artifact@v4
+        if: failure()
+        with:
+          name: test-reports-${{ inputs.name }}
+          path: |
+            **/target/*-reports/
+            **/target/**/*.log
+            target/second-jdk-logs.tar
