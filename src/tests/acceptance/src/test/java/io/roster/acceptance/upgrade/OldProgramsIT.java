@@ -35,18 +35,23 @@ class OldProgramsIT {
 	private void checkOut(Release release) throws IOException, InterruptedException {
 		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
 		Build.checkOut(release, this.sources);
-		String released = version(this.sources);
-		String present = version(Repository.root());
+		usePresent("version");
+		// The maintainers choose the group id before the first release on Maven Central.
+		usePresent("groupId");
+	}
+
+	private void usePresent(String element) throws IOException, InterruptedException {
+		String released = "<" + element + ">" + coordinate(this.sources, element) + "<";
+		String present = "<" + element + ">" + coordinate(Repository.root(), element) + "<";
 		for (String file : Build.run(this.sources, "git", "grep", "-lF", released, "--", "*pom.xml").lines().toList()) {
 			Path pom = this.sources.resolve(file);
 			Files.writeString(pom, Files.readString(pom).replace(released, present));
 		}
 	}
 
-	private static String version(Path root) throws IOException {
-		String pom = Files.readString(root.resolve("pom.xml"));
-		return "<version>" + pom.split("<artifactId>roster</artifactId>\\s*<version>")[1].split("</version>")[0]
-				+ "</version>";
+	private static String coordinate(Path root, String element) throws IOException {
+		String pom = Files.readString(root.resolve("pom.xml")).replaceFirst("(?s)<parent>.*</parent>", "");
+		return pom.split("</?" + element + ">", 3)[1];
 	}
 
 	/** The build of src/samples tests the samples that have not changed. */
@@ -113,7 +118,8 @@ class OldProgramsIT {
 	private static void assertTestedWithThisBuild(Path sample) throws IOException, InterruptedException {
 		List<String> reports = Build.run(sample, "find", ".", "-name", "TEST-*.xml").lines().toList();
 		assertThat(reports).as("reports of %s", sample).isNotEmpty();
-		assertThat(Files.readString(sample.resolve(reports.get(0)))).contains(LIBRARIES + "/io/roster/");
+		String group = coordinate(Repository.root(), "groupId").replace('.', '/');
+		assertThat(Files.readString(sample.resolve(reports.get(0)))).contains(LIBRARIES + "/" + group + "/");
 	}
 
 	@ParameterizedTest
