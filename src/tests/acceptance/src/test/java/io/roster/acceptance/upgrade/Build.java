@@ -82,6 +82,10 @@ record Build(String name, Path root) {
 
 	/** Not in an archive of the sources, nor in a clone without the history. */
 	static boolean knowsTheRelease() throws IOException, InterruptedException {
+		if (!Files.exists(Repository.root().resolve(".git"))) {
+			// Git may not even be installed.
+			return false;
+		}
 		return new ProcessBuilder("git", "cat-file", "-e", Release.last().commit() + "^{commit}")
 			.directory(Repository.root().toFile())
 			.redirectErrorStream(true)
