@@ -118,9 +118,8 @@ record MemberProbe(MemberAddress address, long deadline, @Nullable Supplier<SSLC
 			return MemberStatus.UNTRUSTED;
 		}
 		String message = String.valueOf(ex.getMessage());
-		// The system translates "Connection refused". Its own connect timeout is the
-		// other
-		// cause of this exception, and is longer than the usual deadlines.
+		// The system translates "Connection refused". Its own connect timeout also
+		// causes this exception, but is longer than the usual deadlines.
 		if (ex instanceof ConnectException && !message.contains("timed out")) {
 			return MemberStatus.REFUSING;
 		}
