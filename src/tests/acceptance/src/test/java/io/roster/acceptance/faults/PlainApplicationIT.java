@@ -35,6 +35,9 @@ class PlainApplicationIT {
 
 	private Consumer consumer;
 
+	/** Without Roster, a provider has no grace period, and can answer 503 as it stops. */
+	private Consumer repeatingConsumer;
+
 	private Consumer plainConsumer;
 
 	private Provider provider;
@@ -55,7 +58,10 @@ class PlainApplicationIT {
 		this.provider.process().awaitReady();
 		this.consumer.process().awaitReady();
 		this.plainConsumer = this.scene.launchConsumer(this.plain, connectString);
+		this.repeatingConsumer = this.scene.launchConsumer(this.withRoster, connectString,
+				"spring.cloud.loadbalancer.retry.retryable-status-codes=503");
 		this.plainConsumer.process().awaitReady();
+		this.repeatingConsumer.process().awaitReady();
 	}
 
 	@AfterAll
@@ -82,7 +88,7 @@ class PlainApplicationIT {
 
 	@Test
 	void aPlainProviderComesAndGoesWithoutAFailedRequest() throws Exception {
-		Scene.assertNoneFails("a plain provider comes and goes", this.consumer, () -> comeAndGo(this.plain));
+		Scene.assertNoneFails("a plain provider comes and goes", this.repeatingConsumer, () -> comeAndGo(this.plain));
 	}
 
 	/**
@@ -91,11 +97,12 @@ class PlainApplicationIT {
 	 */
 	@Test
 	void anApplicationMovesToRosterAndBackWithoutAFailedRequest() throws Exception {
-		Scene.assertNoneFails("an application moves to Roster and back", this.consumer, () -> {
+		Scene.assertNoneFails("an application moves to Roster", this.consumer, () -> {
 			comeAndGo(this.withRoster, "roster.discovery.register-in=both");
 			comeAndGo(this.withRoster);
-			comeAndGo(this.withRoster, "roster.discovery.enabled=false");
 		});
+		Scene.assertNoneFails("it moves back", this.repeatingConsumer,
+				() -> comeAndGo(this.withRoster, "roster.discovery.enabled=false"));
 	}
 
 	private void comeAndGo(String classPath, String... properties) throws Exception {
@@ -104,8 +111,10 @@ class PlainApplicationIT {
 		List<Provider> three = new ArrayList<>(both());
 		three.add(third);
 		this.consumer.awaitInstances(three);
+		this.repeatingConsumer.awaitInstances(three);
 		third.process().stop();
 		this.consumer.awaitInstances(both());
+		this.repeatingConsumer.awaitInstances(both());
 	}
 
 	private List<Provider> both() {
