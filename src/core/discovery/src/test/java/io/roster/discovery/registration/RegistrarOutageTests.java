@@ -12,7 +12,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.roster.discovery.Application;
@@ -43,7 +42,6 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -80,8 +78,6 @@ class RegistrarOutageTests {
 		// The tests that run at the same time log here, too.
 		this.log.list = new CopyOnWriteArrayList<>();
 		this.log.start();
-		// Another test may just be starting the logging.
-		await().atMost(Application.BOUND).until(() -> LoggerFactory.getILoggerFactory() instanceof LoggerContext);
 		Loggers.of(Registrar.class).addAppender(this.log);
 		this.root = "/" + test.getTestMethod().orElseThrow().getName();
 		this.proxy = new TcpProxy(this.ensemble.connectString());
@@ -271,6 +267,7 @@ class RegistrarOutageTests {
 		Application brief = new Application(this.proxy.connectString(), this.root, BRIEF).ready();
 		try (brief) {
 			Registration registration = brief.register("bikesvc", 8790);
+			this.observer.awaitIds("bikesvc", FIRST);
 			this.proxy.keepRequests();
 			this.observer.awaitIds("bikesvc");
 			assertThat(registration.registeredAs()).as("nobody has told it").contains(FIRST);
