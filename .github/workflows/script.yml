@@ -54,7 +54,9 @@ jobs:
             /root/.m2/repository
             src/samples/target/repository
           key: maven-${{ inputs.name }}-${{ hashFiles('**/pom.xml') }}
-          restore-keys: maven-
+          restore-keys: |
+            maven-${{ inputs.name }}-
+            maven-
       - run: ROSTER_SECOND_JDK="$JAVA_HOME_25_X64" ${{ inputs.command }}
         shell: bash
       - uses: actions/upload-artifact@v4
