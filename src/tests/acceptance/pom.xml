@@ -324,6 +324,25 @@
       <artifactId>helm-java</artifactId>
       <version>${helm-java.version}</version>
       <scope>test</scope>
+      <!-- The tests of the chart are skipped on these systems. -->
+      <exclusions>
+        <exclusion>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>darwin-amd64</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>darwin-arm64</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>linux-arm64</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>com.marcnuri.helm-java</groupId>
+          <artifactId>windows-amd64</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>com.marcnuri.helm-java</groupId>
