@@ -22,6 +22,8 @@ import io.roster.http.access.AccessRules;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,6 +57,8 @@ class ConnectionLimitsTests {
 
 	private static final String OK = "HTTP/1.1 200 ";
 
+	private static final String NO_EVICTION = "Windows does not wake a reader when its input is shut down";
+
 	private final List<Socket> sockets = new ArrayList<>();
 
 	private ConfigurableApplicationContext context;
@@ -83,6 +87,7 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_EVICTION)
 	void theOldestIdleConnectionsMakeRoomAndCallsThatWaitStay() throws IOException {
 		start("server.tomcat.max-connections=10");
 		assertThat(this.protocol.getMaxConnections()).isEqualTo(10);
@@ -102,6 +107,7 @@ class ConnectionLimitsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "", "GET /actuator/health HTTP/1.1\r\nHo",
 			"GET /actuator/health HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf" })
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_EVICTION)
 	void incompleteRequestsDoNotBlockNewRequests(String half) throws IOException {
 		start("server.tomcat.max-connections=20", "server.tomcat.threads.max=10");
 		for (int i = 0; i < 40; i++) {
