@@ -57,6 +57,28 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
+	void severalOversizedBatchesDoNotBreakTheConnectionInTurn() throws Exception {
+		createWithData("/several", 200, 20_000);
+		try (Coordination coordination = connect()) {
+			Mirror mirror = Expect.loaded(coordination.mirror("/several", MirrorOptions.withData()));
+			assertThat(mirror.snapshot().children("/several")).hasSize(200)
+				.allSatisfy((node) -> assertThat(node.data()).hasSize(20_000));
+		}
+	}
+
+	@Test
+	void largeNodesAreReadAlthoughManySmallNodesLowerTheEstimate() throws Exception {
+		writer.create().forPath("/mixed");
+		Expect.createMany(writer, "/mixed", 0, 2_000);
+		createWithData("/mixed/large", 1_000, 2_500);
+		try (Coordination coordination = connect()) {
+			Mirror mirror = Expect.loaded(coordination.mirror("/mixed", MirrorOptions.withData()));
+			assertThat(mirror.snapshot().children("/mixed/large")).hasSize(1_000)
+				.allSatisfy((node) -> assertThat(node.data()).hasSize(2_500));
+		}
+	}
+
+	@Test
 	void knownLargeNodesAreReadAgainWithoutLosingTheConnection() throws Exception {
 		createWithData("/known", 12, 100_000);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
