@@ -15,6 +15,8 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -46,23 +48,14 @@ class MirrorLargeAnswersTests {
 		ensemble.close();
 	}
 
-	@Test
-	void aBatchThatLosesTheConnectionIsReadInPartsNextTime() throws Exception {
-		createWithData("/halved", 12, 100_000);
+	@ParameterizedTest
+	@CsvSource({ "/one-batch, 12, 100000", "/several-batches, 200, 20000" })
+	void aBatchThatLosesTheConnectionIsReadInPartsNextTime(String root, int nodes, int bytes) throws Exception {
+		createWithData(root, nodes, bytes);
 		try (Coordination coordination = connect()) {
-			Mirror mirror = Expect.loaded(coordination.mirror("/halved", MirrorOptions.withData()));
-			assertThat(mirror.snapshot().children("/halved")).hasSize(12)
-				.allSatisfy((node) -> assertThat(node.data()).hasSize(100_000));
-		}
-	}
-
-	@Test
-	void severalOversizedBatchesDoNotBreakTheConnectionInTurn() throws Exception {
-		createWithData("/several", 200, 20_000);
-		try (Coordination coordination = connect()) {
-			Mirror mirror = Expect.loaded(coordination.mirror("/several", MirrorOptions.withData()));
-			assertThat(mirror.snapshot().children("/several")).hasSize(200)
-				.allSatisfy((node) -> assertThat(node.data()).hasSize(20_000));
+			Mirror mirror = Expect.loaded(coordination.mirror(root, MirrorOptions.withData()));
+			assertThat(mirror.snapshot().children(root)).hasSize(nodes)
+				.allSatisfy((node) -> assertThat(node.data()).hasSize(bytes));
 		}
 	}
 
