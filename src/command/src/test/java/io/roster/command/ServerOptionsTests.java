@@ -116,7 +116,7 @@ class ServerOptionsTests {
 	}
 
 	@Test
-	@DisabledOnOs(OS.WINDOWS)
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no mkfifo")
 	@Timeout(value = 60, threadMode = ThreadMode.SEPARATE_THREAD)
 	void aKeyFromAPipeServesAllCalls() throws Exception {
 		ServerOptions piped = new ServerOptions();
