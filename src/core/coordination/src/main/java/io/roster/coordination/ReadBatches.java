@@ -73,10 +73,11 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 
 	/**
 	 * Clears the suspects and oversized listings after a complete read. From then on,
-	 * large nodes are recognized by their stat.
+	 * large nodes are recognized by their stat, so the estimates are trusted again.
 	 */
 	void clearSuspects() {
 		this.nodes.suspects.clear();
+		this.nodes.trustsEstimates = true;
 		this.lists.suspects.clear();
 		this.lists.tooLong.clear();
 	}
@@ -98,6 +99,8 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		private long pathsRead;
 
 		private long bytes;
+
+		private boolean trustsEstimates = true;
 
 		/**
 		 * Returns the next batch from the start of the waiting paths, without removing
@@ -142,6 +145,24 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 
 		private long meanBytesPerPath() {
 			return (this.pathsRead > 0) ? this.bytes / this.pathsRead : 0;
+		}
+
+		/**
+		 * Stops trusting the estimates if a lost response was much larger than the half
+		 * of the buffer that a batch should fill. The estimates for the other paths are
+		 * then probably wrong too, and each further batch could break the connection.
+		 */
+		void judgeEstimates(long lostBytes, int buffer) {
+			if (lostBytes > 3L * buffer / 4) {
+				this.trustsEstimates = false;
+			}
+		}
+
+		/**
+		 * Returns whether a path may be read without checking its size first.
+		 */
+		boolean trustsEstimates() {
+			return this.trustsEstimates;
 		}
 
 		/**

@@ -56,6 +56,7 @@ class MirrorLargeAnswersTests {
 			Mirror mirror = Expect.loaded(coordination.mirror(root, MirrorOptions.withData()));
 			assertThat(mirror.snapshot().children(root)).hasSize(nodes)
 				.allSatisfy((node) -> assertThat(node.data()).hasSize(bytes));
+			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(1);
 		}
 	}
 
@@ -68,6 +69,46 @@ class MirrorLargeAnswersTests {
 			Mirror mirror = Expect.loaded(coordination.mirror("/mixed", MirrorOptions.withData()));
 			assertThat(mirror.snapshot().children("/mixed/large")).hasSize(1_000)
 				.allSatisfy((node) -> assertThat(node.data()).hasSize(2_500));
+			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(1);
+		}
+	}
+
+	@Test
+	void nodesThatGrewDuringAnOutageBreakTheConnectionOnlyOnce() throws Exception {
+		createWithData("/grown", 100, 20_000);
+		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
+				Coordination coordination = Coordination.connect(proxy.connectString(), Duration.ofSeconds(10))) {
+			Mirror mirror = Expect.loaded(coordination.mirror("/grown", MirrorOptions.withData()));
+			proxy.cut();
+			Expect.soon(() -> assertThat(coordination.status().connected()).isFalse());
+			Expect.soon(() -> assertThat(mirror.stale()).isTrue());
+			long reconnectsAfterOutage = coordination.status().reconnects() + 1;
+			for (Node node : mirror.snapshot().children("/grown")) {
+				writer.setData().forPath(node.path(), new byte[60_000]);
+			}
+			proxy.mend();
+			Expect.soon(() -> assertThat(mirror.snapshot().children("/grown")).hasSize(100)
+				.extracting((node) -> node.data().length)
+				.containsOnly(60_000));
+			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(reconnectsAfterOutage + 1);
+		}
+	}
+
+	@Test
+	void anOrdinaryLossOfTheConnectionChecksOnlyTheNodesThatWereBeingRead() throws Exception {
+		createWithData("/ordinary", 20, 100);
+		ObservedHandles handles = new ObservedHandles(false);
+		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
+				CuratorFramework client = handles.client(proxy.connectString(), Duration.ofSeconds(10));
+				Coordination coordination = Coordination.over(client)) {
+			Mirror mirror = Expect.loaded(coordination.mirror("/ordinary", MirrorOptions.withData()));
+			handles.hold("getData /ordinary/new");
+			writer.create().forPath("/ordinary/new");
+			Expect.soon(() -> assertThat(handles.requests()).contains("getData /ordinary/new"));
+			proxy.breakConnections();
+			Expect.soon(() -> assertThat(mirror.snapshot().size()).isEqualTo(21));
+			assertThat(handles.requests()).filteredOn((request) -> request.startsWith("exists /ordinary/"))
+				.containsExactly("exists /ordinary/new");
 		}
 	}
 
