@@ -72,12 +72,13 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	}
 
 	/**
-	 * Clears the suspects and oversized listings after a complete read. From then on,
-	 * large nodes are recognized by their stat, so the estimates are trusted again.
+	 * Clears the suspects, measured sizes and oversized listings after a complete read.
+	 * From then on, large nodes are recognized by their stat.
 	 */
 	void clearSuspects() {
 		this.nodes.suspects.clear();
-		this.nodes.trustsEstimates = true;
+		this.nodes.measured.clear();
+		this.nodes.overflows = 0;
 		this.lists.suspects.clear();
 		this.lists.tooLong.clear();
 	}
@@ -96,11 +97,17 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		 */
 		private final Map<String, Integer> tooLong = new HashMap<>();
 
+		/**
+		 * The checked response sizes in bytes, by path. They outlast a lost connection,
+		 * or two oversized batches would break it in turn, without end.
+		 */
+		private final Map<String, Integer> measured = new HashMap<>();
+
 		private long pathsRead;
 
 		private long bytes;
 
-		private boolean trustsEstimates = true;
+		private int overflows;
 
 		/**
 		 * Returns the next batch from the start of the waiting paths, without removing
@@ -148,21 +155,19 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		}
 
 		/**
-		 * Stops trusting the estimates if a lost response was much larger than the half
-		 * of the buffer that a batch should fill. The estimates for the other paths are
-		 * then probably wrong too, and each further batch could break the connection.
+		 * Records that a lost response was larger than the buffer.
 		 */
-		void judgeEstimates(long lostBytes, int buffer) {
-			if (lostBytes > 3L * buffer / 4) {
-				this.trustsEstimates = false;
-			}
+		void recordOverflow() {
+			this.overflows++;
 		}
 
 		/**
-		 * Returns whether a path may be read without checking its size first.
+		 * Returns whether the path's size must be checked because the estimates have
+		 * failed. One overflow may come from a single large node, and is not worth a
+		 * request for every other node. After the second, any batch could overflow.
 		 */
-		boolean trustsEstimates() {
-			return this.trustsEstimates;
+		boolean needsMeasuring(String path) {
+			return this.overflows > 1 && !this.measured.containsKey(path);
 		}
 
 		/**
@@ -195,11 +200,15 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		}
 
 		/**
-		 * Removes a path from the suspects after it has been read or its size has become
-		 * known.
+		 * Records the checked response size of a path, which is then no longer a suspect.
 		 */
-		void clearSuspect(String path) {
+		void recordSize(String path, int size) {
+			this.measured.put(path, size);
 			this.suspects.remove(path);
+		}
+
+		int measuredSizeOr(String path, int fallback) {
+			return this.measured.getOrDefault(path, fallback);
 		}
 
 	}

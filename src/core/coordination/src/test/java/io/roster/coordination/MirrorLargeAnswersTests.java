@@ -1,6 +1,7 @@
 package io.roster.coordination;
 
 import java.time.Duration;
+import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.ensemble.LocalEnsemble;
@@ -56,7 +57,7 @@ class MirrorLargeAnswersTests {
 			Mirror mirror = Expect.loaded(coordination.mirror(root, MirrorOptions.withData()));
 			assertThat(mirror.snapshot().children(root)).hasSize(nodes)
 				.allSatisfy((node) -> assertThat(node.data()).hasSize(bytes));
-			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(1);
+			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(2);
 		}
 	}
 
@@ -69,12 +70,12 @@ class MirrorLargeAnswersTests {
 			Mirror mirror = Expect.loaded(coordination.mirror("/mixed", MirrorOptions.withData()));
 			assertThat(mirror.snapshot().children("/mixed/large")).hasSize(1_000)
 				.allSatisfy((node) -> assertThat(node.data()).hasSize(2_500));
-			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(1);
+			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(2);
 		}
 	}
 
 	@Test
-	void nodesThatGrewDuringAnOutageBreakTheConnectionOnlyOnce() throws Exception {
+	void nodesThatGrewDuringAnOutageBreakTheConnectionAtMostTwice() throws Exception {
 		createWithData("/grown", 100, 20_000);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
 				Coordination coordination = Coordination.connect(proxy.connectString(), Duration.ofSeconds(10))) {
@@ -88,9 +89,24 @@ class MirrorLargeAnswersTests {
 			}
 			proxy.mend();
 			Expect.soon(() -> assertThat(mirror.snapshot().children("/grown")).hasSize(100)
-				.extracting((node) -> node.data().length)
+				.extracting((node) -> Objects.requireNonNull(node.data()).length)
 				.containsOnly(60_000));
-			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(reconnectsAfterOutage + 1);
+			assertThat(coordination.status().reconnects()).isLessThanOrEqualTo(reconnectsAfterOutage + 2);
+		}
+	}
+
+	@Test
+	void oneLargeNodeCausesSizeChecksOnlyForItsBatch() throws Exception {
+		writer.create().forPath("/outlier");
+		Expect.createMany(writer, "/outlier", 0, 2_000);
+		writer.create().forPath("/outlier/big", new byte[TOO_LARGE]);
+		ObservedHandles handles = new ObservedHandles(false);
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+				Coordination coordination = Coordination.over(client)) {
+			Mirror mirror = Expect.loaded(coordination.mirror("/outlier", MirrorOptions.withData()));
+			assertThat(mirror.snapshot().size()).isEqualTo(2_001);
+			assertThat(handles.requests()).filteredOn((request) -> request.startsWith("exists /outlier/"))
+				.hasSizeBetween(1, ReadBatches.MAX_BATCH_SIZE);
 		}
 	}
 
