@@ -111,6 +111,24 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
+	void aNodeCreatedWhileTheTreeIsMeasuredNeedsNoSizeCheckOfItsOwn() throws Exception {
+		createWithData("/busy", 200, 20_000);
+		// The deepest node is read last, after the two oversized answers.
+		writer.create().forPath("/busy/n00000/last");
+		ObservedHandles handles = new ObservedHandles(false);
+		handles.hold("exists /busy/n00000/last");
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+				Coordination coordination = Coordination.over(client)) {
+			Mirror mirror = coordination.mirror("/busy", MirrorOptions.withData());
+			Expect.soon(() -> assertThat(handles.requests()).contains("exists /busy/n00000/last"));
+			writer.create().forPath("/busy/new");
+			handles.releaseReads();
+			assertThat(Expect.loaded(mirror).snapshot().node("/busy/new")).isPresent();
+			assertThat(handles.requests()).doesNotContain("exists /busy/new");
+		}
+	}
+
+	@Test
 	void anOrdinaryLossOfTheConnectionChecksOnlyTheNodesThatWereBeingRead() throws Exception {
 		createWithData("/ordinary", 20, 100);
 		ObservedHandles handles = new ObservedHandles(false);
