@@ -1,7 +1,9 @@
 package io.roster.lockservice;
 
+import java.io.ByteArrayOutputStream;
 import java.lang.management.ManagementFactory;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -185,6 +187,29 @@ class LockClientConnectionTests {
 		// Its call would wait for 15 seconds, and the renewal has found the connection
 		// silent.
 		assertThat(next).succeedsWithin(Duration.ofSeconds(10)).satisfies((granted) -> assertThat(granted).isPresent());
+	}
+
+	/** A call on a dead HTTP connection would wait for minutes. */
+	@Test
+	void noCallUsesAPooledConnectionThatFellSilentWithTheWebSocket() {
+		ConnectedCalls calls = new ConnectedCalls(URI.create("http://" + this.proxy.connectString()), "");
+		String path = Replica.lease(this.lock, UUID.randomUUID());
+		String tooLongForWebSocket = "{\"owner\":\"%s\"}".formatted("x".repeat(32_768));
+		ByteArrayOutputStream traffic = this.proxy.record();
+		await().atMost(BOUND).untilAsserted(() -> {
+			assertThat(calls.send("DELETE", path, "", (status, body) -> status)).succeedsWithin(BOUND);
+			assertThat(traffic.toString(StandardCharsets.ISO_8859_1)).contains("[{\"id\":");
+		});
+		assertThat(calls.send("DELETE", path, tooLongForWebSocket, (status, body) -> status)).succeedsWithin(BOUND);
+		assertThat(this.proxy.stall()).isGreaterThan(1);
+		List<CompletableFuture<Integer>> sent = new ArrayList<>();
+		await().atMost(BOUND).until(() -> {
+			sent.add(calls.send("DELETE", path, "", (status, body) -> status));
+			return sent.get(0).isDone();
+		});
+		await().atMost(BOUND).until(() -> sent.stream().allMatch(CompletableFuture::isDone));
+		assertThat(calls.send("DELETE", path, tooLongForWebSocket, (status, body) -> status)).succeedsWithin(BOUND);
+		calls.close();
 	}
 
 	/** No other call finds out that the connection is dead. */

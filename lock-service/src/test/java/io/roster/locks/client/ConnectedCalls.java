@@ -19,9 +19,9 @@ public final class ConnectedCalls {
 	private final ReplicaEndpoint replica;
 
 	public ConnectedCalls(URI url, String key) {
-		HttpClient client = HttpClient.newBuilder().executor(this.threads).build();
-		this.replica = new ReplicaEndpoint(url, client, new ReplicaEndpoint.Context(client, this.threads,
-				new BearerToken(() -> key), TIMEOUT, System::nanoTime, (lease) -> {
+		HttpClient.Builder client = HttpClient.newBuilder().executor(this.threads);
+		this.replica = new ReplicaEndpoint(url, client.build(), new ReplicaEndpoint.Context(new HttpPool(client::build),
+				this.threads, new BearerToken(() -> key), TIMEOUT, System::nanoTime, (lease) -> {
 				}, () -> {
 				}));
 	}

@@ -43,8 +43,7 @@ final class Connection implements WebSocket.Listener {
 	private static final int MAX_CALLS = 10_000;
 
 	/**
-	 * The id under which a ping is tracked as a pending call. No other call is accepted
-	 * until the ping is answered.
+	 * The id under which a ping is tracked as a pending call.
 	 */
 	private static final long PING_ID = 0;
 
@@ -69,6 +68,8 @@ final class Connection implements WebSocket.Listener {
 	private final Executor executor;
 
 	private final Consumer<String> leaseEndListener;
+
+	private final Runnable silenceListener;
 
 	private final AtomicLong ids = new AtomicLong();
 
@@ -115,11 +116,14 @@ final class Connection implements WebSocket.Listener {
 	 * @param leaseEndListener the callback that receives the lease id when the replica
 	 * pushes a notification that a lease has ended or was revoked. Called on the thread
 	 * that reads all responses
+	 * @param silenceListener the callback for a connection that has worked and then
+	 * misses a ping. Called before the pending calls fail
 	 */
-	Connection(LongSupplier ticker, Executor executor, Consumer<String> leaseEndListener) {
+	Connection(LongSupplier ticker, Executor executor, Consumer<String> leaseEndListener, Runnable silenceListener) {
 		this.ticker = ticker;
 		this.executor = executor;
 		this.leaseEndListener = leaseEndListener;
+		this.silenceListener = silenceListener;
 	}
 
 	/**
@@ -157,7 +161,9 @@ final class Connection implements WebSocket.Listener {
 
 	/**
 	 * Sends a call. The connection does not accept the call if it is too long, if too
-	 * many calls are pending, or while a ping is unanswered.
+	 * many calls are pending, or if it could time out before an unanswered ping does. A
+	 * call with more time is safer here than on a pooled HTTP connection, which may be
+	 * dead too and has no ping.
 	 * @return a future that completes with the response, or with {@code null} if the call
 	 * was not accepted or the connection was lost before the response, or that fails with
 	 * a {@link TimeoutException}. The future completes on the thread that reads all
@@ -166,8 +172,9 @@ final class Connection implements WebSocket.Listener {
 	CompletableFuture<@Nullable ServiceResponse> send(Request request) {
 		long id = this.ids.incrementAndGet();
 		String call = request.toJson(id);
-		if (call.length() >= MAX_CHARS || this.pendingCalls.size() >= MAX_CALLS
-				|| this.pendingCalls.containsKey(PING_ID)) {
+		boolean cannotAwaitPing = this.pendingCalls.containsKey(PING_ID)
+				&& request.timeout().compareTo(PING_TIMEOUT) <= 0;
+		if (call.length() >= MAX_CHARS || this.pendingCalls.size() >= MAX_CALLS || cannotAwaitPing) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return startCall(id, request.timeout(), () -> send(call));
@@ -216,6 +223,9 @@ final class Connection implements WebSocket.Listener {
 		InFlightCall ping = this.pendingCalls.get(PING_ID);
 		if (ping != null && ping.isOverdue(now)) {
 			// The connection is dead, so the other calls will get no response either.
+			if (messages > 0) {
+				this.silenceListener.run();
+			}
 			this.lost = true;
 			completeCalls((sent) -> true, Connection::timeOut);
 			abort();

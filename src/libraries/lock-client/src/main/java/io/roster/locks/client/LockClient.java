@@ -111,18 +111,18 @@ public final class LockClient implements AutoCloseable {
 		this.timer = (builder.timer != null) ? builder.timer : this.threads;
 		this.renewalTimer = (builder.timer != null) ? builder.timer : this.threads.senders();
 		this.owner = (builder.owner != null) ? builder.owner : defaultOwner();
-		Function<Executor, HttpClient> httpClientFactory = (executor) -> HttpClient.newBuilder()
+		Function<Executor, HttpClient.Builder> httpClientBuilder = (executor) -> HttpClient.newBuilder()
 			.version(HttpClient.Version.HTTP_1_1)
 			.connectTimeout(builder.connectTimeout)
 			.executor(executor)
 			.sslContext(LazyTls.of(builder.sslContexts))
-			.sslParameters(builder.sslParameters)
-			.build();
-		ReplicaEndpoint.Context context = new ReplicaEndpoint.Context(httpClientFactory.apply(workers()), workers(),
+			.sslParameters(builder.sslParameters);
+		HttpPool http = new HttpPool(httpClientBuilder.apply(workers())::build);
+		ReplicaEndpoint.Context context = new ReplicaEndpoint.Context(http, workers(),
 				new BearerToken(builder.bearerToken), builder.connectTimeout, this.ticker, this::verifyLease,
 				this::announceHeldLocks);
 		List<ReplicaEndpoint> endpoints = builder.urls.stream()
-			.map((url) -> new ReplicaEndpoint(url, httpClientFactory.apply(Runnable::run), context))
+			.map((url) -> new ReplicaEndpoint(url, httpClientBuilder.apply(Runnable::run).build(), context))
 			.toList();
 		this.replicas = new Replicas(endpoints, this.ticker, this.threads.senders());
 	}

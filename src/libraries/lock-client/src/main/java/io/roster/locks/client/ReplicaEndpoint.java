@@ -13,6 +13,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -243,7 +244,8 @@ final class ReplicaEndpoint {
 	}
 
 	private CompletableFuture<@Nullable Connection> open(WebSocket.Builder handshake, String authorization) {
-		Connection opening = new Connection(this.context.ticker, this.context.executor, this.context.leaseEndListener);
+		Connection opening = new Connection(this.context.ticker, this.context.executor, this.context.leaseEndListener,
+				this.context.http::discard);
 		handshake.connectTimeout(this.context.connectTimeout);
 		if (!authorization.isEmpty()) {
 			handshake.header("Authorization", authorization);
@@ -317,7 +319,9 @@ final class ReplicaEndpoint {
 		long sentAt = this.context.ticker.getAsLong();
 		CompletableFuture<ServiceResponse> answer = new CompletableFuture<ServiceResponse>()
 			.orTimeout(request.timeout().toMillis(), TimeUnit.MILLISECONDS);
-		CompletableFuture<?> exchange = this.context.http
+		HttpPool pool = this.context.http;
+		long responsesBefore = pool.responses();
+		CompletableFuture<?> exchange = pool.client()
 			.sendAsync(httpRequest.build(), (response) -> BodySubscribers.mapping(BodySubscribers.ofByteArray(),
 					(body) -> answer.completeAsync(() -> ServiceResponse.of(response, body, sentAt), Runnable::run)));
 		CompletableFuture<?> unused = exchange.whenComplete((response, failure) -> {
@@ -331,7 +335,14 @@ final class ReplicaEndpoint {
 			}
 		});
 		result.trackExchange(answer);
-		return answer;
+		return answer.whenComplete((answered, failure) -> {
+			if (failure == null) {
+				pool.countResponse();
+			}
+			else if (failure instanceof TimeoutException) {
+				pool.discardIfSilentSince(responsesBefore);
+			}
+		});
 	}
 
 	/**
@@ -350,7 +361,7 @@ final class ReplicaEndpoint {
 	/**
 	 * The resources and callbacks that a lock client uses for all of its URLs.
 	 *
-	 * @param http the HTTP client for calls that cannot be sent over a WebSocket
+	 * @param http the connections for calls that cannot be sent over a WebSocket
 	 * @param executor the executor for tasks that may block
 	 * @param token the credentials
 	 * @param connectTimeout the timeout of a handshake
@@ -360,7 +371,7 @@ final class ReplicaEndpoint {
 	 * @param announceLocks the callback that announces the held locks, by renewing them,
 	 * when a connection is open that may not know all of them
 	 */
-	record Context(HttpClient http, Executor executor, BearerToken token, Duration connectTimeout, LongSupplier ticker,
+	record Context(HttpPool http, Executor executor, BearerToken token, Duration connectTimeout, LongSupplier ticker,
 			Consumer<String> leaseEndListener, Runnable announceLocks) {
 	}
 

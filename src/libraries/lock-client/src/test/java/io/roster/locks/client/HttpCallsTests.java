@@ -1,12 +1,15 @@
 package io.roster.locks.client;
 
 import java.io.IOException;
+import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.roster.ensemble.TcpProxy;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -64,6 +67,33 @@ class HttpCallsTests {
 			CompletableFuture<?> given = CompletableFuture.runAsync(() -> waiting.cancel(true));
 			given.get(BOUND.toSeconds(), TimeUnit.SECONDS);
 			free.countDown();
+		}
+	}
+
+	/** The patience does not suffice to try each pooled connection. */
+	@Test
+	void oneTimeoutDiscardsAllPooledConnections() throws InterruptedException {
+		int pooled = 30;
+		CountDownLatch arrived = new CountDownLatch(pooled);
+		ScriptedReplica.Step grantsTogether = (exchange) -> {
+			arrived.countDown();
+			awaitQuietly(arrived);
+			ScriptedReplica.holds("7").answer(exchange);
+		};
+		AcquireOptions lasting = AcquireOptions.defaults().withTtl(Duration.ofMinutes(10));
+		try (ScriptedReplica replica = new ScriptedReplica(grantsTogether);
+				TcpProxy firewall = new TcpProxy(replica.url().getAuthority());
+				LockClient client = LockClient.builder()
+					.url(URI.create("http://" + firewall.connectString()))
+					.answerTimeout(Duration.ofSeconds(1))
+					.patience(Duration.ofSeconds(20))
+					.build()) {
+			var grants = IntStream.range(0, pooled).mapToObj((i) -> client.tryAcquireAsync("a" + i, lasting)).toList();
+			assertThat(grants).allSatisfy((grant) -> assertThat(grant).succeedsWithin(BOUND));
+			assertThat(firewall.stall()).isGreaterThanOrEqualTo(pooled);
+			try (HeldLock held = client.acquire("b", lasting.withMaxWait(Duration.ZERO))) {
+				assertThat(held.fencingToken()).isEqualTo(7);
+			}
 		}
 	}
 
