@@ -4,13 +4,12 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
-import java.net.http.HttpResponse.BodyHandlers;
+import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.Consumer;
 
 import io.roster.http.client.BundleHttpClient;
 import io.roster.registry.shared.BoundedBody;
@@ -93,19 +92,19 @@ class LockServiceClient {
 
 	/**
 	 * Opens the event stream of all lock queues, without blocking.
-	 * @param chunks receives the chunks of the response body, regardless of the status
+	 * @param handler receives the response, regardless of the status
 	 * @param authorization the caller's {@code Authorization} header, if any
 	 * @return a future that completes when the stream ends, and closes the stream when
 	 * cancelled
 	 * @throws LockServiceException if no lock service is configured
 	 */
-	CompletableFuture<HttpResponse<Void>> stream(Consumer<byte[]> chunks, @Nullable String authorization) {
+	CompletableFuture<HttpResponse<Void>> stream(BodyHandler<Void> handler, @Nullable String authorization) {
 		// The parameter selects the lock stream if one process runs both the registry and
 		// the lock service.
 		HttpRequest request = prepareRequest("/stream?locks", authorization)
 			.header(HttpHeaders.ACCEPT, "text/event-stream")
 			.build();
-		return this.http.get().sendAsync(request, BodyHandlers.ofByteArrayConsumer((chunk) -> chunk.ifPresent(chunks)));
+		return this.http.get().sendAsync(request, handler);
 	}
 
 	private HttpRequest.Builder prepareRequest(String path, @Nullable String authorization) {

@@ -1,13 +1,17 @@
 package io.roster.registry.console.locks;
 
+import java.net.http.HttpResponse.BodyHandler;
+import java.net.http.HttpResponse.BodySubscribers;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 import io.roster.http.client.EventStreamParser;
+import io.roster.http.client.StreamSilence;
 import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.JsonParser;
 import tools.jackson.databind.json.JsonMapper;
@@ -30,13 +34,28 @@ final class LockStreamReader {
 	 * Opens the stream. The returned future completes when the stream ends, and
 	 * cancelling it closes the stream.
 	 */
-	private final Function<Consumer<byte[]>, CompletableFuture<?>> open;
+	private final Function<BodyHandler<Void>, CompletableFuture<?>> open;
+
+	private final LongSupplier ticker;
 
 	private final Set<String> changed = new HashSet<>();
 
 	private volatile CompletableFuture<?> stream = CompletableFuture.completedFuture(null);
 
+	private volatile @Nullable StreamSilence silence;
+
 	private boolean closed;
+
+	/**
+	 * Cancels a stream whose heartbeats have stopped, so that {@link #ensureOpen()} opens
+	 * a new one.
+	 */
+	void cancelIfSilent() {
+		StreamSilence current = this.silence;
+		if (current != null && current.isTooLong()) {
+			this.stream.cancel(true);
+		}
+	}
 
 	/**
 	 * Opens the stream, unless it is already open or this reader is closed.
@@ -47,7 +66,15 @@ final class LockStreamReader {
 			return false;
 		}
 		EventStreamParser parser = new EventStreamParser((name, data) -> handleEvent(data));
-		this.stream = this.open.apply((chunk) -> parser.parseChunk(chunk, MAX_LINE_BYTES));
+		StreamSilence newSilence = new StreamSilence(this.ticker);
+		this.silence = newSilence;
+		this.stream = this.open.apply((response) -> {
+			newSilence.headersReceived(response.headers());
+			return BodySubscribers.ofByteArrayConsumer((chunk) -> {
+				newSilence.dataReceived();
+				chunk.ifPresent((bytes) -> parser.parseChunk(bytes, MAX_LINE_BYTES));
+			});
+		});
 		return true;
 	}
 

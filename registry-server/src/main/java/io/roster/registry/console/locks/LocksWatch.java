@@ -69,7 +69,8 @@ final class LocksWatch {
 		this.lockServiceClient = lockServiceClient;
 		this.authorization = authorization;
 		this.clock = clock;
-		this.changes = new LockStreamReader((lines) -> lockServiceClient.stream(lines, authorization));
+		this.changes = new LockStreamReader((handler) -> lockServiceClient.stream(handler, authorization),
+				System::nanoTime);
 	}
 
 	/**
@@ -137,6 +138,7 @@ final class LocksWatch {
 	 */
 	private void poll() {
 		try {
+			this.changes.cancelIfSilent();
 			boolean reconnected = this.changes.ensureOpen();
 			boolean fullSnapshot = reconnected || this.state == null || !this.state.available();
 			Set<String> changed = this.changes.drainChangedLocks();

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Flow;
-import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.Subscription;
 import io.roster.discovery.InstanceData;
 import io.roster.http.client.BundleHttpClient;
 import io.roster.http.client.EventStreamParser;
+import io.roster.http.client.StreamSilence;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
@@ -34,13 +34,6 @@ import org.springframework.http.MediaType;
 final class StreamedRegistry implements RemoteRegistry {
 
 	private static final long RETRY_NANOS = Duration.ofSeconds(1).toNanos();
-
-	private static final long DEFAULT_HEARTBEAT_MS = 5_000;
-
-	/**
-	 * The number of missed heartbeats after which a stream is considered dead.
-	 */
-	private static final int MAX_MISSED_HEARTBEATS = 3;
 
 	private final ImportProperties.Registry registry;
 
@@ -65,8 +58,7 @@ final class StreamedRegistry implements RemoteRegistry {
 	 */
 	@Override
 	public synchronized Set<String> services() {
-		if (this.connection != null
-				&& System.nanoTime() - this.connection.lastReceivedNanos > this.connection.idleTimeoutNanos) {
+		if (this.connection != null && this.connection.silence.isTooLong()) {
 			fail(this.connection, "it is silent");
 		}
 		if (this.connection == null && System.nanoTime() - this.openedAt >= RETRY_NANOS) {
@@ -165,9 +157,7 @@ final class StreamedRegistry implements RemoteRegistry {
 		 */
 		private long currentHeartbeats;
 
-		private volatile long lastReceivedNanos = System.nanoTime();
-
-		private volatile long idleTimeoutNanos = computeIdleTimeout(DEFAULT_HEARTBEAT_MS);
+		private final StreamSilence silence = new StreamSilence(System::nanoTime);
 
 		private volatile Flow.@Nullable Subscription subscription;
 
@@ -175,10 +165,6 @@ final class StreamedRegistry implements RemoteRegistry {
 
 		private final EventStreamParser parser = new EventStreamParser(
 				(name, data) -> handleEvent(name, JSON.readTree(data)));
-
-		private static long computeIdleTimeout(long heartbeatMs) {
-			return TimeUnit.MILLISECONDS.toNanos(MAX_MISSED_HEARTBEATS * Math.max(heartbeatMs, 1_000));
-		}
 
 		/**
 		 * Requests the stream asynchronously, and adopts the heartbeat interval of the
@@ -189,8 +175,7 @@ final class StreamedRegistry implements RemoteRegistry {
 				.header(HttpHeaders.ACCEPT, MediaType.TEXT_EVENT_STREAM_VALUE)
 				.build();
 			CompletableFuture<HttpResponse<Void>> sent = StreamedRegistry.this.http.get().sendAsync(request, (head) -> {
-				this.idleTimeoutNanos = computeIdleTimeout(
-						head.headers().firstValueAsLong("Roster-Heartbeat-Ms").orElse(DEFAULT_HEARTBEAT_MS));
+				this.silence.headersReceived(head.headers());
 				if (head.statusCode() == HttpStatus.OK.value()) {
 					return HttpResponse.BodySubscribers.fromLineSubscriber(this);
 				}
@@ -228,7 +213,7 @@ final class StreamedRegistry implements RemoteRegistry {
 
 		@Override
 		public void onNext(String line) {
-			this.lastReceivedNanos = System.nanoTime();
+			this.silence.dataReceived();
 			try {
 				this.parser.parseLine(line);
 			}

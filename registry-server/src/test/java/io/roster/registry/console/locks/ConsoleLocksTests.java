@@ -59,6 +59,11 @@ class ConsoleLocksTests {
 
 	private final AtomicInteger open = new AtomicInteger();
 
+	/** The number of the stream that sends nothing more, and stays open. */
+	private volatile int silentStream;
+
+	private volatile Duration announcedHeartbeat = Duration.ofMinutes(1);
+
 	private final CountDownLatch stopped = new CountDownLatch(1);
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -112,13 +117,17 @@ class ConsoleLocksTests {
 
 	/** Ends when its reader has gone. */
 	private void stream(HttpExchange call) throws IOException {
-		this.opened.incrementAndGet();
+		int number = this.opened.incrementAndGet();
 		this.open.incrementAndGet();
 		call.getResponseHeaders().add("Content-Type", "text/event-stream");
+		call.getResponseHeaders().add("Roster-Heartbeat-Ms", Long.toString(this.announcedHeartbeat.toMillis()));
 		call.sendResponseHeaders(200, 0);
 		try (OutputStream events = call.getResponseBody()) {
 			events.write(("event:snapshot\ndata:" + TOO_LONG + "\n\n").getBytes(StandardCharsets.UTF_8));
 			do {
+				if (number == this.silentStream) {
+					continue;
+				}
 				for (String place = this.places.poll(); place != null; place = this.places.poll()) {
 					events.write(("event:granted\ndata: " + place + "\n\n").getBytes(StandardCharsets.UTF_8));
 				}
@@ -170,6 +179,27 @@ class ConsoleLocksTests {
 			assertThat(this.opened).hasValue(before + 1);
 		}
 		await().atMost(Duration.ofSeconds(30)).until(() -> this.open.get() == 0);
+	}
+
+	@Test
+	void aSilentStreamIsClosedAndReplaced() {
+		this.announcedHeartbeat = Duration.ofMillis(20);
+		try (EventReader tab = this.api.stream("/api/v1/console/stream")) {
+			await().atMost(Duration.ofSeconds(30)).until(() -> snapshots(tab) > 0 && this.open.get() == 1);
+			this.silentStream = this.opened.get();
+			await().atMost(Duration.ofSeconds(30)).until(() -> snapshots(tab) > 1 && this.open.get() > 1);
+			this.places.add("{\"lock\":\"one\"}");
+			await().atMost(Duration.ofSeconds(30)).until(() -> told(tab).contains("one"));
+		}
+		finally {
+			this.silentStream = 0;
+			this.announcedHeartbeat = Duration.ofMinutes(1);
+		}
+		await().atMost(Duration.ofSeconds(30)).until(() -> this.open.get() == 0);
+	}
+
+	private static long snapshots(EventReader tab) {
+		return tab.unread().filter((event) -> event.name().equals("locks")).count();
 	}
 
 	private static List<String> told(EventReader tab) {
