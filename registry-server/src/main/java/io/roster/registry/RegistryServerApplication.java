@@ -1,5 +1,6 @@
 package io.roster.registry;
 
+import io.roster.http.client.IdleConnections;
 import io.roster.http.health.EventThreadHealthIndicator;
 import io.swagger.v3.oas.annotations.OpenAPIDefinition;
 import io.swagger.v3.oas.annotations.info.Info;
@@ -28,6 +29,7 @@ public class RegistryServerApplication {
 	 * @param args command line properties
 	 */
 	public static void main(String[] args) {
+		IdleConnections.limit();
 		SpringApplication.run(RegistryServerApplication.class, args);
 	}
 

@@ -2,6 +2,7 @@ package io.roster.server;
 
 import io.roster.command.Roster;
 import io.roster.http.access.AccessRules;
+import io.roster.http.client.IdleConnections;
 import io.roster.lockservice.LockServiceApplication;
 import io.roster.registry.RegistryServerApplication;
 import io.swagger.v3.oas.models.info.Info;
@@ -43,6 +44,7 @@ public class RosterServer {
 	 * @param args command line properties, or a command with its arguments
 	 */
 	public static void main(String[] args) {
+		IdleConnections.limit();
 		if (args.length > 0 && Roster.isCommand(args[0])) {
 			Roster.main(args);
 		}
