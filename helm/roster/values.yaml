@@ -205,6 +205,11 @@ zookeeper:
   # clients have the same address.
   maxClientCnxns: 60
 
+  # Seconds in which a majority must copy the data of a new leader, from 10 to 3600. Raise it for slow links. A member
+  # that fails right after an election can delay the next election by this time. A change restarts the servers. See
+  # "The time for a snapshot" in src/docs/reference/servers.md.
+  initLimitSeconds: 20
+
   # Additional environment variables, as a map from name to value. Flags in SERVER_JVMFLAGS are appended to the chart's
   # flags.
   #

@@ -36,7 +36,7 @@ not list observers, so no member restarts when observers are added or removed. A
 members' ids: a member connects back to a server with a smaller id, at the address in the member's own list.
 
 During an election, the members still report the old leader to an observer. By default, the observer would try to reach
-that leader for initLimit (20 s), and the sessions of all its applications would expire. With these settings, it gives
+that leader for all of initLimit, and the sessions of all its applications would expire. With these settings, it gives
 up after one tick, and asks again at least once a second.
 */}}
 {{- define "roster.startObserver" -}}

@@ -1,6 +1,7 @@
 package io.roster.registry.ensemble.embedded;
 
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import io.roster.ensemble.MemberTls.Mode;
@@ -28,8 +29,12 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * each other
  * @param clientCertificates whether the embedded ZooKeeper member accepts only clients
  * with a certificate that it trusts
+ * @param initLimit the time in which a majority must copy the data of a new leader, from
+ * 10s to 1h, the same on all members. Raise it for slow links. A member that fails right
+ * after an election can delay the next election by this time
  */
 @ConfigurationProperties("roster.embedded")
 record EmbeddedProperties(@DefaultValue("2181") int clientPort, Path dataDir, @DefaultValue List<String> members,
-		@Nullable Integer memberId, @DefaultValue("required") Mode tls, boolean clientCertificates) {
+		@Nullable Integer memberId, @DefaultValue("required") Mode tls, boolean clientCertificates,
+		@DefaultValue("20s") Duration initLimit) {
 }

@@ -1,12 +1,16 @@
 package io.roster.registry.ensemble.embedded;
 
+import java.time.Duration;
 import java.util.List;
 
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.ensemble.MemberConfig;
+import io.roster.ensemble.MemberTiming;
 import io.roster.ensemble.MemberTls.Mode;
 import io.roster.ensemble.status.ServerEntry;
+
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * Builds the configuration of the embedded member from its properties.
@@ -17,6 +21,10 @@ import io.roster.ensemble.status.ServerEntry;
  * only members have one
  */
 record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ownIssuer) {
+
+	private static final Duration MIN_INIT_LIMIT = Duration.ofSeconds(10);
+
+	private static final Duration MAX_INIT_LIMIT = Duration.ofHours(1);
 
 	/**
 	 * Returns the configuration of a standalone server if no members are listed, and
@@ -38,6 +46,7 @@ record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ow
 		}
 		List<ServerEntry> servers = members.servers();
 		MemberConfig config = MemberConfig.member(members.ownId(servers), this.properties.dataDir(), servers)
+			.withTiming(timing())
 			// On the host itself, its name may resolve to a loopback address.
 			.with("quorumListenOnAllIPs", "true");
 		if (this.access.own().stream().noneMatch(DigestCredentials::isCertificate)) {
@@ -50,6 +59,17 @@ record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ow
 						+ "Only roster.embedded.tls-secret with roster.embedded.tls=required needs none.");
 		}
 		return config;
+	}
+
+	private MemberTiming timing() {
+		Duration limit = this.properties.initLimit();
+		if (limit.compareTo(MIN_INIT_LIMIT) < 0 || limit.compareTo(MAX_INIT_LIMIT) > 0) {
+			throw new InvalidConfigurationPropertyValueException("roster.embedded.init-limit", limit,
+					"It must be from 10s to 1h. Give a time with its unit, as in 60s, and not a number of ticks.");
+		}
+		MemberTiming defaults = MemberTiming.DEFAULTS;
+		int ticks = (int) Math.ceil((double) limit.toMillis() / defaults.tickTime().toMillis());
+		return MemberTiming.ofTicks(defaults.tickTime(), ticks, defaults.syncLimit());
 	}
 
 }

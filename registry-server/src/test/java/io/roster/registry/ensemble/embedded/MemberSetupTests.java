@@ -3,6 +3,7 @@ package io.roster.registry.ensemble.embedded;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -11,6 +12,7 @@ import io.roster.coordination.ZnodeAccess;
 import io.roster.ensemble.EmbeddedMember;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.MemberConfig;
+import io.roster.ensemble.MemberTiming;
 import io.roster.ensemble.MemberTls;
 import io.roster.ensemble.MemberTls.Mode;
 import io.roster.ensemble.TestCertificates;
@@ -20,9 +22,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -67,7 +73,8 @@ class MemberSetupTests {
 	@ParameterizedTest
 	@EnumSource(names = { "OFFERED", "PREFERRED" })
 	void aCertificateFromTheSecretIsNoLoginWhileMembersMayConnectWithoutTls(Mode mode) {
-		EmbeddedProperties properties = new EmbeddedProperties(2181, this.data, List.of("localhost"), 1, mode, false);
+		EmbeddedProperties properties = new EmbeddedProperties(2181, this.data, List.of("localhost"), 1, mode, false,
+				Duration.ofSeconds(20));
 		MemberSetup setup = new MemberSetup(properties, ZnodeAccess.as(new DigestCredentials("CN=roster", "")), true);
 		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class).isThrownBy(setup::toConfig)
 			.withMessageContaining("roster.embedded.tls=required");
@@ -82,6 +89,34 @@ class MemberSetupTests {
 	void membersLogInToEachOtherByTls() throws Exception {
 		TestCertificates own = TestCertificates.create(this.data, "member");
 		startThree(new MemberTls(() -> own.context(own), Mode.REQUIRED, true));
+	}
+
+	@Test
+	void theDefaultTimingIsThatOfZooKeeper() {
+		assertThat(bind(Map.of()).timing()).isEqualTo(MemberTiming.DEFAULTS);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "10s, 5", "61s, 31", "1h, 1800" })
+	void theInitLimitIsRoundedUpToTicks(String limit, int ticks) {
+		assertThat(bind(Map.of("roster.embedded.init-limit", limit)).timing())
+			.isEqualTo(MemberTiming.ofTicks(Duration.ofSeconds(2), ticks, 5));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "30", "-1s", "9s", "61m" })
+	void anInitLimitOutsideItsRangeIsRefused(String limit) {
+		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
+			.isThrownBy(() -> bind(Map.of("roster.embedded.init-limit", limit)))
+			.withMessageContainingAll("roster.embedded.init-limit", "from 10s to 1h");
+	}
+
+	private MemberConfig bind(Map<String, String> values) {
+		MapConfigurationPropertySource source = new MapConfigurationPropertySource(values);
+		source.put("roster.embedded.members", "localhost");
+		source.put("roster.embedded.data-dir", this.data);
+		EmbeddedProperties properties = new Binder(source).bindOrCreate("roster.embedded", EmbeddedProperties.class);
+		return new MemberSetup(properties, ACCESS, false).toConfig();
 	}
 
 	private void startThree(@Nullable MemberTls tls) throws InterruptedException {
@@ -103,7 +138,7 @@ class MemberSetupTests {
 
 	private MemberConfig config(List<String> members, @Nullable Integer member, ZnodeAccess access) {
 		EmbeddedProperties properties = new EmbeddedProperties(2181, this.data.resolve("member-" + member), members,
-				member, Mode.REQUIRED, false);
+				member, Mode.REQUIRED, false, Duration.ofSeconds(20));
 		return new MemberSetup(properties, access, false).toConfig();
 	}
 

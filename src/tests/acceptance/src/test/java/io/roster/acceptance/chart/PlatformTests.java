@@ -168,6 +168,14 @@ class PlatformTests {
 				(pod) -> assertThat(pod.toString()).contains("/https").doesNotContain("/tls/", "zookeeper-tls"));
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "20, 10", "61, 31" })
+	void theInitLimitIsRoundedUpToTicks(int seconds, int ticks) {
+		Manifests manifests = rendered(Map.of("zookeeper.initLimitSeconds", seconds));
+		assertThat(text(manifests.object("ConfigMap", "zookeeper"), "data", "zoo.cfg").lines())
+			.contains("tickTime=2000", "initLimit=" + ticks);
+	}
+
 	@Test
 	void istioGetsItsConnectionsAndItsPort() {
 		Manifests manifests = rendered(Map.of("zookeeper.maxClientCnxns", 0, "networkPolicy.istioAmbient", true));
