@@ -2,6 +2,7 @@ package io.roster.ensemble;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
  * called or ZooKeeper fails.
  * <p>
  * The implementations cannot affect the safety of ZooKeeper's protocol. They report the
- * start, read the state, and stop the member after a write error. They override no method
- * that deals with epochs or elections.
+ * start and the phases, read the state, and stop the member after a write error. They
+ * change nothing that deals with epochs or elections.
  */
 interface MemberRun extends AutoCloseable {
 
@@ -101,7 +102,15 @@ interface MemberRun extends AutoCloseable {
 
 		@Override
 		protected QuorumPeer getQuorumPeer() throws SaslException {
+			Duration initLimit = Duration.ofMillis(this.config.getTickTime()).multipliedBy(this.config.getInitLimit());
+			CatchUpWatch catchUp = new CatchUpWatch(this.config.getServerId(), initLimit, System::nanoTime);
 			return new QuorumPeer() {
+				@Override
+				public void setZabState(ZabState phase) {
+					super.setZabState(phase);
+					catchUp.enter(phase, getPeerState() == ServerState.LEADING);
+				}
+
 				@Override
 				public void setTxnFactory(FileTxnSnapLog unguarded) {
 					super.setTxnFactory(openGuardedLog());

@@ -83,6 +83,7 @@ class ArchitectureTests {
 					"repeats a user's calls of setters on a second client"),
 			entry("discovery.spring.loadbalancer.feign.FailoverFeignClient", "reads transformers that have no getter"),
 			entry("discovery.spring.proxy.SubclassProxies", "checks that a class has a constructor for a subclass"),
+			entry("ensemble.CatchUpWatch", "only the phases of the server show that a leader has reached initLimit"),
 			entry("ensemble.EmbeddedMember", "reports the errors of a member's configuration"),
 			entry("ensemble.EpochMigration", "repairs the epoch files that earlier releases have changed"),
 			entry("ensemble.GuardedTransactionLog", "the server goes on with a torn log after a write error"),
