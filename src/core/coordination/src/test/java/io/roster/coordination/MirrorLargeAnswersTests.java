@@ -111,7 +111,7 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
-	void aNodeCreatedWhileTheTreeIsMeasuredNeedsNoSizeCheckOfItsOwn() throws Exception {
+	void aNodeCreatedWhileTheTreeIsMeasuredIsMeasuredToo() throws Exception {
 		createWithData("/busy", 200, 20_000);
 		// The deepest node is read last, after the two oversized answers.
 		writer.create().forPath("/busy/n00000/last");
@@ -124,7 +124,7 @@ class MirrorLargeAnswersTests {
 			writer.create().forPath("/busy/new");
 			handles.releaseReads();
 			assertThat(Expect.loaded(mirror).snapshot().node("/busy/new")).isPresent();
-			assertThat(handles.requests()).doesNotContain("exists /busy/new");
+			assertThat(handles.requests()).containsOnlyOnce("exists /busy/new");
 		}
 	}
 

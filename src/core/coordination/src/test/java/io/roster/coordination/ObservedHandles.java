@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -31,6 +32,9 @@ final class ObservedHandles implements ZookeeperFactory {
 
 	private volatile @Nullable String holding;
 
+	private volatile Consumer<String> beforeRequest = (request) -> {
+	};
+
 	ObservedHandles(boolean undated) {
 		this.undated = undated;
 	}
@@ -48,6 +52,16 @@ final class ObservedHandles implements ZookeeperFactory {
 	/** The same for reads that begin so, of a node's data or of its stat. */
 	void hold(String reads) {
 		this.holding = reads;
+	}
+
+	/** Sets an action that runs on the sending thread. */
+	void beforeRequest(Consumer<String> action) {
+		this.beforeRequest = action;
+	}
+
+	/** Sends the oldest held read, and keeps holding the others. */
+	void releaseFirstRead() {
+		this.held.remove(0).run();
 	}
 
 	/** Sends what was held, and all that comes. */
@@ -84,6 +98,7 @@ final class ObservedHandles implements ZookeeperFactory {
 
 		private void note(String request) {
 			ObservedHandles.this.requests.add(request);
+			ObservedHandles.this.beforeRequest.accept(request);
 		}
 
 		@Override

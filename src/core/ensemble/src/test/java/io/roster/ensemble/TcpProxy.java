@@ -8,8 +8,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.locks.LockSupport;
 
 /**
  * Stands between a client and a member, for the tests of all modules. It can end the
@@ -25,6 +27,8 @@ public final class TcpProxy implements AutoCloseable {
 	private volatile int target;
 
 	private volatile boolean refusing;
+
+	private volatile long delayNanos;
 
 	private volatile OutputStream recorder = OutputStream.nullOutputStream();
 
@@ -67,6 +71,11 @@ public final class TcpProxy implements AutoCloseable {
 		ByteArrayOutputStream bytes = new ByteArrayOutputStream();
 		this.recorder = bytes;
 		return bytes;
+	}
+
+	/** Delays each direction by this time, or by up to twice as much under load. */
+	public void delay(Duration delay) {
+		this.delayNanos = delay.toNanos();
 	}
 
 	/** Keeps answers back until {@link #mend()}. */
@@ -192,6 +201,7 @@ public final class TcpProxy implements AutoCloseable {
 				InputStream in = from.getInputStream();
 				OutputStream out = to.getOutputStream();
 				for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+					LockSupport.parkNanos(TcpProxy.this.delayNanos);
 					awaitPassage(requests);
 					if (!this.stalled) {
 						TcpProxy.this.recorder.write(buffer, 0, read);

@@ -23,6 +23,9 @@ final class Link implements AutoCloseable {
 
 	private static final int CONNECT_MS = 2_000;
 
+	/** The delay of each direction that remains when no fault is active. */
+	private static final Duration DISTANCE = Duration.ofMillis(Long.getLong("lock-faults.delay-ms", 0));
+
 	private final Host here;
 
 	private final ServerSocket server;
@@ -131,7 +134,7 @@ final class Link implements AutoCloseable {
 
 	/** Waits while nothing passes. */
 	private synchronized void pass(boolean toMember, Line line) throws InterruptedException {
-		long delay = (toMember ? this.delayToMember : this.delayToReplica).toNanos();
+		long delay = (toMember ? this.delayToMember : this.delayToReplica).plus(DISTANCE).toNanos();
 		long due = System.nanoTime() + delay;
 		while (!line.closed && (this.stalled || System.nanoTime() - due < 0)) {
 			wait(this.stalled ? 0 : Math.max(1, (due - System.nanoTime()) / 1_000_000));
