@@ -212,6 +212,28 @@ class LockClientConnectionTests {
 		calls.close();
 	}
 
+	@Test
+	void aCallThatCannotBeRepeatedDoesNotWaitForAPing() throws Exception {
+		this.client.close();
+		this.client = LockClient.builder()
+			.url(URI.create("http://" + this.proxy.connectString()))
+			.answerTimeout(BOUND)
+			.patience(Duration.ofMillis(1))
+			.build();
+		connected().close();
+		this.proxy.stall();
+		AcquireOptions once = AcquireOptions.defaults().withMaxWait(Duration.ZERO);
+		CompletableFuture<?> failsWithThePing = this.client.tryAcquireAsync(this.lock, once);
+		int stalledConnections = this.proxy.connections();
+		AtomicBoolean hasLeftBeforeTheFailure = new AtomicBoolean();
+		await().atMost(BOUND).until(() -> {
+			CompletableFuture<?> unused = this.client.tryAcquireAsync(this.lock, once);
+			hasLeftBeforeTheFailure.set(this.proxy.connections() > stalledConnections && !failsWithThePing.isDone());
+			return hasLeftBeforeTheFailure.get() || failsWithThePing.isDone();
+		});
+		assertThat(hasLeftBeforeTheFailure).isTrue();
+	}
+
 	/** No other call finds out that the connection is dead. */
 	@Test
 	void aCallThatWaitsAloneLeavesASilentConnection() throws Exception {

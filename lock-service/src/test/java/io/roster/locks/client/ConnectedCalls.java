@@ -32,7 +32,8 @@ public final class ConnectedCalls {
 	 */
 	public <T> CompletableFuture<T> send(String method, String path, String body,
 			BiFunction<Integer, String, T> answer) {
-		return this.replica.send(new Request(method, path, body, TIMEOUT), new Replicas.ResponseFuture())
+		long giveUpAt = System.nanoTime() + TIMEOUT.toNanos();
+		return this.replica.send(new Request(method, path, body, TIMEOUT), giveUpAt, new Replicas.ResponseFuture())
 			.thenApplyAsync((answered) -> answer.apply(answered.status(), answered.body().toString()), this.threads);
 	}
 

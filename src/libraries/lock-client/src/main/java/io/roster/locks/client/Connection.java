@@ -130,7 +130,7 @@ final class Connection implements WebSocket.Listener {
 	 * Stores the opened socket and sends a ping to verify it, because a proxy may allow
 	 * the handshake but block all further traffic.
 	 * @return a future for the response to the ping, which completes as described in
-	 * {@link #send(Request)}
+	 * {@link #send(Request, long)}
 	 */
 	CompletableFuture<@Nullable ServiceResponse> attachAndPing(WebSocket webSocket) {
 		this.socket = webSocket;
@@ -161,23 +161,30 @@ final class Connection implements WebSocket.Listener {
 
 	/**
 	 * Sends a call. The connection does not accept the call if it is too long, if too
-	 * many calls are pending, or if it could time out before an unanswered ping does. A
-	 * call with more time is safer here than on a pooled HTTP connection, which may be
-	 * dead too and has no ping.
+	 * many calls are pending, or if it cannot wait for an unanswered ping. A call that
+	 * can wait is safer here than on a pooled HTTP connection, which may be dead too and
+	 * has no ping.
+	 * @param giveUpAt the ticker value after which the caller does not repeat the call
 	 * @return a future that completes with the response, or with {@code null} if the call
 	 * was not accepted or the connection was lost before the response, or that fails with
 	 * a {@link TimeoutException}. The future completes on the thread that reads all
 	 * responses, which must not be blocked
 	 */
-	CompletableFuture<@Nullable ServiceResponse> send(Request request) {
+	CompletableFuture<@Nullable ServiceResponse> send(Request request, long giveUpAt) {
 		long id = this.ids.incrementAndGet();
 		String call = request.toJson(id);
-		boolean cannotAwaitPing = this.pendingCalls.containsKey(PING_ID)
-				&& request.timeout().compareTo(PING_TIMEOUT) <= 0;
+		boolean cannotAwaitPing = this.pendingCalls.containsKey(PING_ID) && !outlastsPing(request, giveUpAt);
 		if (call.length() >= MAX_CHARS || this.pendingCalls.size() >= MAX_CALLS || cannotAwaitPing) {
 			return CompletableFuture.completedFuture(null);
 		}
 		return startCall(id, request.timeout(), () -> send(call));
+	}
+
+	private boolean outlastsPing(Request request, long giveUpAt) {
+		// The factor allows for a late check of the ping, and for the pause before a
+		// retry.
+		boolean canBeRepeated = giveUpAt - this.ticker.getAsLong() > 2 * PING_TIMEOUT.toNanos();
+		return canBeRepeated && request.timeout().compareTo(PING_TIMEOUT) > 0;
 	}
 
 	private CompletableFuture<@Nullable ServiceResponse> startCall(long id, Duration timeout, Runnable sendAction) {

@@ -122,6 +122,7 @@ final class ReplicaEndpoint {
 	 * retried once on a new connection, and then over HTTP. This is safe because every
 	 * call to the service may be repeated.
 	 * @param request the request to send
+	 * @param giveUpAt the ticker value after which the caller does not repeat the call
 	 * @param result the caller's future. Once it is done, the request is not sent again,
 	 * because an abandoned acquire request would arrive after its release and create a
 	 * new place in the queue
@@ -130,11 +131,12 @@ final class ReplicaEndpoint {
 	 * @throws LockUnavailableException if the bearer token cannot be obtained at the
 	 * moment
 	 */
-	CompletableFuture<ServiceResponse> send(Request request, Replicas.ResponseFuture result) {
+	CompletableFuture<ServiceResponse> send(Request request, long giveUpAt, Replicas.ResponseFuture result) {
 		String authorization = this.context.token.authorizationHeader();
-		return sendOverWebSocket(request, authorization, result)
-			.thenCompose(
-					(answer) -> resendIfUnanswered(answer, () -> sendOverWebSocket(request, authorization, result)))
+		Supplier<CompletableFuture<@Nullable ServiceResponse>> overWebSocket = () -> sendOverWebSocket(request,
+				giveUpAt, authorization, result);
+		return overWebSocket.get()
+			.thenCompose((answer) -> resendIfUnanswered(answer, overWebSocket))
 			.thenCompose((answer) -> resendIfUnanswered(answer, () -> fallBackToHttp(request, authorization, result)));
 	}
 
@@ -198,13 +200,13 @@ final class ReplicaEndpoint {
 	 * @return a future that completes with the response, or with {@code null} if no
 	 * connection could carry the call or the caller has given up
 	 */
-	private CompletableFuture<@Nullable ServiceResponse> sendOverWebSocket(Request request, String authorization,
-			Replicas.ResponseFuture result) {
+	private CompletableFuture<@Nullable ServiceResponse> sendOverWebSocket(Request request, long giveUpAt,
+			String authorization, Replicas.ResponseFuture result) {
 		return connect(authorization).thenCompose((open) -> {
 			if (open == null || result.isDone()) {
 				return CompletableFuture.completedFuture(null);
 			}
-			return open.send(request);
+			return open.send(request, giveUpAt);
 		});
 	}
 

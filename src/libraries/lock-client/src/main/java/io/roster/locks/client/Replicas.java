@@ -117,7 +117,7 @@ final class Replicas {
 		int index = this.currentIndex.get();
 		ReplicaEndpoint replica = this.replicas.get(Math.floorMod(index, this.replicas.size()));
 		SentRequest sent = new SentRequest(attempt, index, replica, attempt.call.get());
-		CompletableFuture<?> unused = sent.replica.send(sent.request, attempt.result)
+		CompletableFuture<?> unused = sent.replica.send(sent.request, attempt.giveUpAt, attempt.result)
 			.whenComplete((response, failure) -> {
 				try {
 					handleResult(sent, response, failure);

@@ -3,6 +3,8 @@ package io.roster.locks.client;
 import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -88,7 +90,9 @@ class HttpCallsTests {
 					.answerTimeout(Duration.ofSeconds(1))
 					.patience(Duration.ofSeconds(20))
 					.build()) {
-			var grants = IntStream.range(0, pooled).mapToObj((i) -> client.tryAcquireAsync("a" + i, lasting)).toList();
+			List<CompletableFuture<Optional<HeldLock>>> grants = IntStream.range(0, pooled)
+				.mapToObj((i) -> client.tryAcquireAsync("a" + i, lasting))
+				.toList();
 			assertThat(grants).allSatisfy((grant) -> assertThat(grant).succeedsWithin(BOUND));
 			assertThat(firewall.stall()).isGreaterThanOrEqualTo(pooled);
 			try (HeldLock held = client.acquire("b", lasting.withMaxWait(Duration.ZERO))) {
