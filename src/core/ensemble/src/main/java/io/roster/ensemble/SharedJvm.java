@@ -36,6 +36,8 @@ final class SharedJvm {
 
 	private static final String AUTOCREATE_PROPERTY = "zookeeper.db.autocreate";
 
+	private static final String KEEP_ALIVE_PROPERTY = "zookeeper.tcpKeepAlive";
+
 	private static final Logger log = LoggerFactory.getLogger(SharedJvm.class);
 
 	static {
@@ -53,6 +55,8 @@ final class SharedJvm {
 		// A leader must not serve a follower from its log on disk, which lacks the writes
 		// that came with a snapshot. The follower would miss them (ZOOKEEPER-2846).
 		system.putIfAbsent(ZKDatabase.SNAPSHOT_SIZE_FACTOR, "-1");
+		// The connections for votes are idle between elections, so firewalls forget them.
+		system.putIfAbsent(KEEP_ALIVE_PROPERTY, "true");
 		system.putIfAbsent(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
 	}
 
@@ -63,8 +67,9 @@ final class SharedJvm {
 	 * Triggers the static initializer, which applies the settings once. It intercepts
 	 * ZooKeeper's exit requests and raises the request size limit. Unless configured
 	 * otherwise, it also keeps unused containers, enforces quotas, sends snapshots to
-	 * members that are far behind, and selects {@link MemberConnections}. Call this
-	 * method before any class of ZooKeeper reads data.
+	 * members that are far behind, enables TCP keepalive, and selects
+	 * {@link MemberConnections}. Call this method before any class of ZooKeeper reads
+	 * data.
 	 */
 	static void initialize() {
 		// The static initializer does the work.

@@ -219,7 +219,8 @@ class ChartTests {
 				Map.of("zookeeper.storage.size", "9Gi", "zookeeper.logStorage.size", "8Gi"));
 		assertThat(configuration(manifests)).contains("dataDir=/data", "dataLogDir=/datalog",
 				"metricsProvider.httpPort=7000", "autopurge.purgeInterval=1", "admin.enableServer=false",
-				"quorumListenOnAllIPs=true", "snapshotSizeFactor=-1", "4lw.commands.whitelist=srvr,conf");
+				"quorumListenOnAllIPs=true", "snapshotSizeFactor=-1", "tcpKeepAlive=true",
+				"4lw.commands.whitelist=srvr,conf");
 		Map<String, Object> set = manifests.object("StatefulSet", "zookeeper");
 		assertThat(text(set, "spec", "podManagementPolicy")).isEqualTo("Parallel");
 		assertThat(text(set, "spec", "serviceName")).isEqualTo("zookeeper-headless");
