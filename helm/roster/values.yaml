@@ -190,7 +190,7 @@ zookeeper:
   #
   # In a running installation, you can scale between 3 and 7 by one member per upgrade: for example from 3 to 4, and
   # then to 5. A larger step could create a majority without the members that have the data. For that reason, you cannot
-  # scale from 1 to 3.
+  # scale from 1 to 3. Each step is an outage in which leases can be lost, so choose the number at the installation.
   members: 3
 
   # Number of observers: servers that have all data, but do not vote. Applications then connect to the observers, which
