@@ -11,10 +11,14 @@ x-member: &member
       server.2=zookeeper-2:2888:3888;2181
       server.3=zookeeper-3:2888:3888;2181
     ZOO_DATA_LOG_DIR: /data
-    ZOO_4LW_COMMANDS_WHITELIST: srvr,conf
+    ZOO_4LW_COMMANDS_WHITELIST: srvr,conf,hash
+    ZOO_AUTOPURGE_PURGEINTERVAL: "1"
+    ZOO_AUTOPURGE_SNAPRETAINCOUNT: "5"
     ZOO_ADMINSERVER_ENABLED: "false"
     # A member that is far behind gets a snapshot, because the leader's log on disk can have gaps (ZOOKEEPER-2846).
     ZOO_CFG_EXTRA: snapshotSizeFactor=-1
+    # The transaction that ends a session lists all of its ephemeral znodes (ZOOKEEPER-4306).
+    SERVER_JVMFLAGS: -Dzookeeper.jute.maxbuffer.extrasize=33554432
     ZK_SERVER_HEAP: "128"
 
 x-application-environment: &application-environment

@@ -28,6 +28,11 @@ final class SharedJvm {
 
 	private static final String JUTE_PROPERTY = "jute.maxbuffer";
 
+	/** Holds the paths of a team's default quota: 100,000 znodes, with 330 bytes each. */
+	private static final int EXTRA_SIZE = 32 * 1024 * 1024;
+
+	private static final String EXTRA_SIZE_PROPERTY = "zookeeper.jute.maxbuffer.extrasize";
+
 	private static final String UNUSED_CONTAINERS_PROPERTY = "znode.container.maxNeverUsedIntervalMs";
 
 	private static final String QUOTA_PROPERTY = "zookeeper.enforceQuota";
@@ -44,6 +49,7 @@ final class SharedJvm {
 		// The default procedure exits the JVM, including the application that embeds the
 		// member.
 		ServiceUtils.setSystemExitProcedure(RunningMember::handleExitRequest);
+		raiseExtraSize();
 		raiseJuteMaxbuffer();
 		Properties system = System.getProperties();
 		// ZooKeeper 3.10 deletes containers that never had a child, which 3.9 has kept.
@@ -65,9 +71,9 @@ final class SharedJvm {
 
 	/**
 	 * Triggers the static initializer, which applies the settings once. It intercepts
-	 * ZooKeeper's exit requests and raises the request size limit. Unless configured
-	 * otherwise, it also keeps unused containers, enforces quotas, sends snapshots to
-	 * members that are far behind, enables TCP keepalive, and selects
+	 * ZooKeeper's exit requests and raises the limits for requests and transactions.
+	 * Unless configured otherwise, it also keeps unused containers, enforces quotas,
+	 * sends snapshots to members that are far behind, enables TCP keepalive, and selects
 	 * {@link MemberConnections}. Call this method before any class of ZooKeeper reads
 	 * data.
 	 */
@@ -111,6 +117,16 @@ final class SharedJvm {
 		QuorumPeerConfig parsed = new QuorumPeerConfig();
 		parsed.parseProperties(properties);
 		return parsed;
+	}
+
+	/**
+	 * Lets members read the transaction that ends a session, which lists all of its
+	 * ephemeral znodes (ZOOKEEPER-4306). Must run before {@link BinaryInputArchive} is
+	 * loaded. ZooKeeper's default is {@code jute.maxbuffer}, which may be higher.
+	 */
+	private static void raiseExtraSize() {
+		int extraSize = Math.max(EXTRA_SIZE, Integer.getInteger(JUTE_PROPERTY, 0));
+		System.getProperties().putIfAbsent(EXTRA_SIZE_PROPERTY, String.valueOf(extraSize));
 	}
 
 	/**

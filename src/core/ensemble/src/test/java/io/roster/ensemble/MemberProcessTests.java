@@ -127,6 +127,26 @@ class MemberProcessTests {
 	}
 
 	@Test
+	void aMemberRestartsAfterTheEndOfASessionWithManyEphemeralZnodes() throws Exception {
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		Process process = launch(config);
+		String address = config.client().toString();
+		// The paths have 10 MB. By default, ZooKeeper reads twice jute.maxbuffer.
+		String prefix = "/" + "n".repeat(50_000);
+		try (ZooKeeper client = Clients.connect(address)) {
+			for (int i = 0; i < 200; i++) {
+				client.create(prefix + i, new byte[0], Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+			}
+		}
+		Clients.write(address, "/later", new byte[0]);
+		assertThat(process.destroyForcibly().waitFor(30, TimeUnit.SECONDS)).isTrue();
+
+		launch(config);
+		assertThat(Clients.exists(address, "/later")).isTrue();
+		assertThat(Clients.exists(address, prefix + 0)).isFalse();
+	}
+
+	@Test
 	void aQuotaRefusesWritesBelowItsPathAndNoOthers() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
 		launch(config);

@@ -214,13 +214,25 @@ class ChartTests {
 	}
 
 	@Test
+	void membersAndObserversReadLargeTransactionsUnlessTheUserSetsALimit() {
+		String flag = "-Dzookeeper.jute.maxbuffer.extrasize=";
+		Manifests defaults = Manifests.rendered("roster", "1.33", Map.of("zookeeper.observers", 2));
+		assertThat(defaults.all("StatefulSet")).hasSize(2)
+			.allSatisfy((set) -> assertThat(environment(map(set, "spec", "template")).get("SERVER_JVMFLAGS"))
+				.contains(flag + "33554432"));
+		Manifests own = Manifests.rendered("roster", "1.33", Map.of("zookeeper.env.JAVA_TOOL_OPTIONS", flag + "4096"));
+		Map<String, Object> members = own.object("StatefulSet", "zookeeper");
+		assertThat(environment(map(members, "spec", "template")).get("SERVER_JVMFLAGS")).doesNotContain(flag);
+	}
+
+	@Test
 	void membersHavePersistentStorageAndStableAddresses() {
 		Manifests manifests = Manifests.rendered("roster", "1.33",
 				Map.of("zookeeper.storage.size", "9Gi", "zookeeper.logStorage.size", "8Gi"));
 		assertThat(configuration(manifests)).contains("dataDir=/data", "dataLogDir=/datalog",
 				"metricsProvider.httpPort=7000", "autopurge.purgeInterval=1", "admin.enableServer=false",
 				"quorumListenOnAllIPs=true", "snapshotSizeFactor=-1", "tcpKeepAlive=true",
-				"4lw.commands.whitelist=srvr,conf");
+				"4lw.commands.whitelist=srvr,conf,hash");
 		Map<String, Object> set = manifests.object("StatefulSet", "zookeeper");
 		assertThat(text(set, "spec", "podManagementPolicy")).isEqualTo("Parallel");
 		assertThat(text(set, "spec", "serviceName")).isEqualTo("zookeeper-headless");
