@@ -89,7 +89,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 			.description("1 while a service lives on its reserve")
 			.register(meters);
 		this.directory = directory;
-		this.store = new ReserveStore(coordination);
+		this.store = new ReserveStore(coordination, System::nanoTime);
 		ImportedRegistry.LocalRegistry local = new ImportedRegistry.LocalRegistry(directory, registrations,
 				this.imported.values(), this.store, replicas::isResponsibleFor);
 		this.registries = properties.imports()

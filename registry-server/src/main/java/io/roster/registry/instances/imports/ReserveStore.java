@@ -6,7 +6,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
@@ -37,7 +39,19 @@ import org.jspecify.annotations.Nullable;
 @Slf4j
 final class ReserveStore implements AutoCloseable {
 
+	/**
+	 * The rate at which one reserve is rewritten. Each write goes to the disks of all
+	 * members, and to all callers that have used the reserve.
+	 */
+	private static final int BYTES_PER_SECOND = 100_000;
+
+	private static final int SMALL_RESERVE_BYTES = 50_000;
+
 	private final Mirror mirror;
+
+	private final LongSupplier ticker;
+
+	private final Map<String, Long> lastWriteNanosByPath = new ConcurrentHashMap<>();
 
 	/**
 	 * The most recently parsed content of each znode, keyed by path.
@@ -54,7 +68,8 @@ final class ReserveStore implements AutoCloseable {
 	/**
 	 * Starts mirroring the reserve znodes in the background.
 	 */
-	ReserveStore(Coordination coordination) {
+	ReserveStore(Coordination coordination, LongSupplier ticker) {
+		this.ticker = ticker;
 		this.mirror = coordination.mirror(ReserveFormat.ROOT, MirrorOptions.withData());
 	}
 
@@ -111,7 +126,7 @@ final class ReserveStore implements AutoCloseable {
 	 * instances, and blocks until the writes have ended. Instances that do not fit into a
 	 * znode are omitted, and the reserves of other services are left unchanged. Failures
 	 * are not thrown, and only the first of consecutive failures is logged. The next call
-	 * retries the write.
+	 * retries the write. A large reserve that was just written is left to a later call.
 	 */
 	void write(String centre, Map<String, Map<String, InstanceData>> services) {
 		ImportedInstances.writeAll(services.entrySet(), (each) -> write(each.getKey(), centre, each.getValue()),
@@ -142,12 +157,27 @@ final class ReserveStore implements AutoCloseable {
 		});
 		byte[] data = (current != null) ? current.written().data() : new byte[0];
 		Node node = this.mirror.snapshot().node(path).orElse(null);
-		if (isUpToDate(node, data)) {
+		if (isUpToDate(node, data) || isTooSoon(path, data)) {
 			return CompletableFuture.completedFuture(null);
+		}
+		if (data.length > SMALL_RESERVE_BYTES) {
+			this.lastWriteNanosByPath.put(path, this.ticker.getAsLong());
+		}
+		else {
+			this.lastWriteNanosByPath.remove(path);
 		}
 		return Tasks.withTimeout(writeZnode(path, node != null, data).thenApply(Reply::requireSuccess)
 			.thenCompose((reply) -> this.mirror.caughtUp())
 			.thenRun(() -> this.failing.set(false)));
+	}
+
+	private boolean isTooSoon(String path, byte[] data) {
+		Long lastWriteNanos = this.lastWriteNanosByPath.get(path);
+		if (lastWriteNanos == null || data.length <= SMALL_RESERVE_BYTES) {
+			return false;
+		}
+		long pauseNanos = TimeUnit.SECONDS.toNanos(1) * data.length / BYTES_PER_SECOND;
+		return this.ticker.getAsLong() - lastWriteNanos < pauseNanos;
 	}
 
 	private static boolean isUpToDate(@Nullable Node node, byte[] data) {
@@ -173,6 +203,7 @@ final class ReserveStore implements AutoCloseable {
 	 */
 	private CompletableFuture<Reply> writeZnode(String path, boolean exists, byte[] data) {
 		Znodes znodes = Znodes.inStepWith(this.mirror);
+		CommitWindow.makeRoom(znodes, path, data.length);
 		String parent = path.substring(0, path.lastIndexOf('/'));
 		if (!exists) {
 			// Usually only these two znodes are missing. Try them in one transaction

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
@@ -16,6 +18,7 @@ import io.roster.registry.instances.registration.ClientStates.ClientState;
 import io.roster.registry.instances.registration.RegistrationKey;
 import io.roster.registry.instances.registration.Replica;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +45,8 @@ class ImportedRegistryTests {
 
 	private final Map<String, RegistrationKey> imported = new ConcurrentHashMap<>();
 
+	private final AtomicLong nanos = new AtomicLong();
+
 	private Replica replica;
 
 	private CuratorFramework client;
@@ -59,7 +64,7 @@ class ImportedRegistryTests {
 			ClientState now = state.get();
 			this.imported.compute(id, (same, before) -> (now != null) ? ImportedRegistry.toKey(now.fields()) : null);
 		});
-		this.store = new ReserveStore(this.replica.coordination);
+		this.store = new ReserveStore(this.replica.coordination, this.nanos::get);
 		await().atMost(BOUND).until(() -> this.store.isLoaded() && this.replica.directory.loaded());
 		Registry west = new Registry(URI.create("http://" + this.line.connectString()), null, List.of("*"), "", "west");
 		this.registry = new ImportedRegistry(west, west.createClient(new DefaultSslBundleRegistry()),
@@ -201,6 +206,33 @@ class ImportedRegistryTests {
 		this.store.write("north", Map.of("bikes", Map.of("1", InstanceData.at("127.0.0.1", 7))));
 		assertThat(this.store.read("bikes", "west")).hasSize(2);
 		assertThat(this.store.read("bikes", "north")).hasSize(1);
+	}
+
+	@Test
+	void onlyALargeReserveWaitsBetweenItsWrites() throws Exception {
+		start(10);
+		reserve("bikes", 5_000);
+		reserve("bikes", 5_001);
+		assertThat(this.store.read("bikes", "west")).hasSize(5_000);
+		this.nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
+		reserve("bikes", 5_001);
+		assertThat(this.store.read("bikes", "west")).hasSize(5_001);
+		for (int count = 2; count >= 0; count--) {
+			reserve("bikes", count);
+			assertThat(this.store.read("bikes", "west")).hasSize(count);
+		}
+	}
+
+	@Test
+	void theLast500TransactionsHoldAtMost8MegabytesOfReserves() throws Exception {
+		start(10);
+		reserve("bikes", 5_000);
+		this.nanos.addAndGet(TimeUnit.SECONDS.toNanos(5));
+		reserve("bikes", 5_001);
+		Stat stat = this.client.checkExists().forPath("/roster/reserve/bikes/west");
+		long transactions = stat.getMzxid() - stat.getCzxid();
+		assertThat(stat.getVersion()).isOne();
+		assertThat(500L * stat.getDataLength() / transactions).isLessThanOrEqualTo(8_000_000);
 	}
 
 	private void reserve(String service, int count) {
