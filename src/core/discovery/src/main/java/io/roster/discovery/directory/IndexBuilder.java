@@ -2,6 +2,7 @@ package io.roster.discovery.directory;
 
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -51,6 +52,8 @@ final class IndexBuilder {
 	private final SelfPreservation selfPreservation;
 
 	private final OnDemandServices onDemandServices;
+
+	private final Set<String> oversizedPaths = new HashSet<>();
 
 	private ServiceIndex index = ServiceIndex.notLoaded();
 
@@ -139,6 +142,7 @@ final class IndexBuilder {
 		if (place == null || !services.test(place.service())) {
 			return;
 		}
+		warnOnceIfOversized(node);
 		InstanceVersion known = findKnownInstance(root, node);
 		boolean isUnchanged = known != null && known.czxid() == node.czxid()
 				&& known.revision() == InstanceVersion.revision(node);
@@ -154,7 +158,19 @@ final class IndexBuilder {
 		}
 	}
 
+	private void warnOnceIfOversized(Node node) {
+		Stat stat = node.stat();
+		if (node.data() != null || stat == null || stat.getDataLength() == 0) {
+			this.oversizedPaths.remove(node.path());
+		}
+		else if (this.oversizedPaths.add(node.path())) {
+			log.warn("The instance {} gets no calls, because its {} bytes do not fit into jute.maxbuffer. "
+					+ "Register it with less metadata", node.path(), stat.getDataLength());
+		}
+	}
+
 	private void removeNode(MirroredRoot root, NodeChange.Deleted deleted, Changes changes) {
+		this.oversizedPaths.remove(deleted.node().path());
 		InstanceVersion known = findKnownInstance(root, deleted.node());
 		if (known != null && known.czxid() == deleted.node().czxid()) {
 			Stat stat = deleted.node().stat();
@@ -192,7 +208,12 @@ final class IndexBuilder {
 			this.selfPreservation.recordEnsembleRecovery(this.ticker.getAsLong());
 		}
 		Changes changes = new Changes();
-		event.changes().forEach(this.onDemandServices::countNodes);
+		for (NodeChange change : event.changes()) {
+			this.onDemandServices.countNodes(change);
+			if (change instanceof NodeChange.Deleted) {
+				this.oversizedPaths.remove(change.node().path());
+			}
+		}
 		reconcileWithSnapshot(root, event.snapshot(), servicesReadFrom(root), changes);
 		root.markLoaded();
 		if (!this.fromEnsemble) {

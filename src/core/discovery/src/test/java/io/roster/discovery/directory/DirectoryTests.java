@@ -9,6 +9,9 @@ import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.Application;
 import io.roster.discovery.Instance;
@@ -22,6 +25,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -89,6 +93,31 @@ class DirectoryTests {
 			assertThat(late.directory.services().revision()).isEqualTo(catalog.revision());
 			assertThat(late.directory.instances("bikesvc").instances())
 				.isEqualTo(this.application.directory.instances("bikesvc").instances());
+		}
+	}
+
+	@Test
+	void anOversizedInstanceIsNamedInOneWarning() throws Exception {
+		Logger logger = (Logger) LoggerFactory.getLogger(IndexBuilder.class);
+		ListAppender<ILoggingEvent> logged = new ListAppender<>();
+		logged.start();
+		logger.addAppender(logged);
+		try {
+			String path = this.root + "/large0000000001";
+			this.client.create().forPath(this.root + "/empty0000000002", null);
+			create("large0000000001", new byte[1_100_000]);
+			this.application.awaitIds("large", "large0000000001");
+			String revision = this.application.directory.instances("large").revision();
+			this.client.setData().forPath(path, new byte[1_100_001]);
+			await().atMost(Application.BOUND)
+				.until(() -> !this.application.directory.instances("large").revision().equals(revision));
+			assertThat(logged.list).map(ILoggingEvent::getFormattedMessage)
+				.singleElement()
+				.asString()
+				.contains(path, "1100000 bytes", "jute.maxbuffer");
+		}
+		finally {
+			logger.detachAppender(logged);
 		}
 	}
 
