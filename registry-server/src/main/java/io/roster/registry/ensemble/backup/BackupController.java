@@ -10,6 +10,7 @@ import io.roster.coordination.Coordination;
 import io.roster.ensemble.EmbeddedMember;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.access.acl.AclProperties;
+import io.roster.registry.ensemble.backup.MemberArchive.LogState;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
@@ -130,14 +131,16 @@ class BackupController {
 			try (OutputStream out = Files.newOutputStream(backup)) {
 				request.getInputStream().transferTo(out);
 			}
-			boolean hasLog = false;
+			LogState logState = LogState.ABSENT;
 			if (MemberArchive.isArchive(backup)) {
-				hasLog = MemberArchive.replay(backup);
+				logState = MemberArchive.replay(backup);
 			}
+			boolean hasLog = logState != LogState.ABSENT;
 			String subtree = selectedPath.equals("/") ? null : selectedPath;
 			Backups.Request restoreRequest = new Backups.Request(subtree, partial || hasLog, all);
 			Op changeRecord = dryRun ? null : createChangeRecord(selectedPath, author);
-			return this.backups.restore(backup, restoreRequest, changeRecord);
+			RestoreView result = this.backups.restore(backup, restoreRequest, changeRecord);
+			return (logState == LogState.WITH_GAP) ? result.withLogGap() : result;
 		}
 		finally {
 			Files.delete(backup);

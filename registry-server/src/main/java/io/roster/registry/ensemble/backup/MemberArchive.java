@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
@@ -22,6 +23,7 @@ import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
 
+import org.apache.zookeeper.server.persistence.SnapshotInfo;
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -64,10 +66,9 @@ final class MemberArchive {
 
 	/**
 	 * Overwrites the given archive file with a snapshot of the member's latest state.
-	 * @return whether the archive contained a transaction log
 	 * @throws InvalidRequestException if the archive is invalid or too large for the heap
 	 */
-	static boolean replay(Path archive) throws IOException {
+	static LogState replay(Path archive) throws IOException {
 		Path folder = Files.createTempDirectory("roster-member-");
 		try {
 			Map<String, Long> sizes = unpack(archive, Files.createDirectory(folder.resolve("version-2")));
@@ -79,11 +80,7 @@ final class MemberArchive {
 			long availableBytes = freeHeap() / 3;
 			requireHeap(availableBytes, snapshot.getValue() * 3);
 			DataTree tree = new DataTree();
-			FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
-			try (Closeable unused = files::close) {
-				files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> requireHeap(availableBytes,
-						tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount()));
-			}
+			boolean hasGap = load(folder, sizes.keySet(), tree, availableBytes);
 			Path replayed = folder.resolve("replayed");
 			new FileSnap(folder.toFile()).serialize(tree, new HashMap<>(), replayed.toFile(), false);
 			// The archive file is readable only by its owner. A move would replace the
@@ -91,7 +88,10 @@ final class MemberArchive {
 			try (OutputStream out = Files.newOutputStream(archive)) {
 				Files.copy(replayed, out);
 			}
-			return sizes.keySet().stream().anyMatch((name) -> name.startsWith("log"));
+			if (sizes.keySet().stream().noneMatch((name) -> name.startsWith("log"))) {
+				return LogState.ABSENT;
+			}
+			return hasGap ? LogState.WITH_GAP : LogState.CONTINUOUS;
 		}
 		catch (IOException ex) {
 			throw invalidArchive("cannot be read (" + ex.getMessage() + ")");
@@ -99,6 +99,26 @@ final class MemberArchive {
 		finally {
 			FileSystemUtils.deleteRecursively(folder);
 		}
+	}
+
+	/** Returns whether transactions are missing from the loaded tree. */
+	private static boolean load(Path folder, Set<String> fileNames, DataTree tree, long availableBytes)
+			throws IOException {
+		LogContinuity continuity = new LogContinuity(fileNames);
+		FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
+		try (Closeable unused = files::close) {
+			files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> {
+				requireHeap(availableBytes,
+						tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount());
+				continuity.recordTransaction(loadedSnapshotZxid(files), header.getZxid());
+			});
+			return continuity.hasGapAfter(loadedSnapshotZxid(files));
+		}
+	}
+
+	private static long loadedSnapshotZxid(FileTxnSnapLog files) {
+		SnapshotInfo snapshot = files.getLastSnapshotInfo();
+		return (snapshot != null) ? snapshot.zxid : 0;
 	}
 
 	/**
@@ -180,6 +200,13 @@ final class MemberArchive {
 
 	private static InvalidRequestException invalidArchive(String reason) {
 		return new InvalidRequestException("body", "The archive " + reason + ".");
+	}
+
+	/** The state of the transaction log after the newest readable snapshot. */
+	enum LogState {
+
+		ABSENT, CONTINUOUS, WITH_GAP
+
 	}
 
 }

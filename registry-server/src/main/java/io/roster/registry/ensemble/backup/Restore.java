@@ -236,7 +236,7 @@ final class Restore {
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,
 				this.writes.created.toView(), this.writes.changed.toView(), this.writes.refused.toView(),
 				this.writes.reasons, this.survey.scope.installations(), this.survey.scope.leftOut(), areTokensRaised,
-				isOtherEnsemble);
+				isOtherEnsemble, false);
 	}
 
 }

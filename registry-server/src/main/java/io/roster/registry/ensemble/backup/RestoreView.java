@@ -20,6 +20,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param tokensRaised whether the fencing tokens were raised
  * @param otherEnsemble whether this is a full restore of a backup from a different
  * ensemble
+ * @param logGap whether writes are missing from a member's archive
  */
 record RestoreView(@Schema(description = "When the newest znode of the backup was written") Instant lastChange,
 		@Schema(description = "How many znodes the backup has", example = "1234") int znodes,
@@ -33,8 +34,14 @@ record RestoreView(@Schema(description = "When the newest znode of the backup wa
 		@Schema(description = "The existing trees of other programs in a shared ensemble. To restore one, name its path.",
 				example = "[]") List<String> leftOut,
 		@Schema(description = "Whether the fencing tokens are raised", example = "true") boolean tokensRaised,
-		@Schema(description = "Whether all of another ensemble is restored.",
-				example = "false") boolean otherEnsemble) {
+		@Schema(description = "Whether all of another ensemble is restored.", example = "false") boolean otherEnsemble,
+		@Schema(description = "A warning: the log of a member's archive has a gap, whose writes are not restored.",
+				example = "false") boolean logGap) {
+
+	RestoreView withLogGap() {
+		return new RestoreView(this.lastChange, this.znodes, this.created, this.changed, this.refused, this.reasons,
+				this.installations, this.leftOut, this.tokensRaised, this.otherEnsemble, true);
+	}
 
 	/**
 	 * A possibly truncated list of znodes.

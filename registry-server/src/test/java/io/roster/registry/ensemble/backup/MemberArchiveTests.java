@@ -1,16 +1,25 @@
 package io.roster.registry.ensemble.backup;
 
+import java.io.File;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
 
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.ensemble.backup.MemberArchive.LogState;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.DataTree;
+import org.apache.zookeeper.server.Request;
 import org.apache.zookeeper.server.persistence.FileSnap;
+import org.apache.zookeeper.server.persistence.FileTxnLog;
+import org.apache.zookeeper.txn.ErrorTxn;
+import org.apache.zookeeper.txn.TxnHeader;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,6 +50,51 @@ class MemberArchiveTests {
 		Path archive = archiveOf("a/version-2/snapshot.0", "b/version-2/snapshot.0");
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> replay(archive))
 			.withMessageContaining("must be of one member");
+	}
+
+	@ParameterizedTest
+	@CsvSource(textBlock = """
+			# snapshot, torn snapshot, log, state
+			0,         ,          1 2 3,                         CONTINUOUS
+			0,         2,         1 2 3,                         CONTINUOUS
+			3,         ,          1 4 5,                         CONTINUOUS
+			0,         400000000, 100000001 100000002 400000001, CONTINUOUS
+			200000000, ,          100000001 200000001,           CONTINUOUS
+			0,         ,          1 3,                           WITH_GAP
+			1,         ,          3 4,                           WITH_GAP
+			0,         3,         1 2,                           WITH_GAP
+			0,         ,          100000001 200000002,           WITH_GAP
+			0,         100000005, 100000001 200000001,           WITH_GAP
+			""")
+	void onlyMissingTransactionsAreAGap(String snapshot, String torn, String zxids, LogState state) throws Exception {
+		File data = Files.createDirectory(this.folder.resolve("data")).toFile();
+		new FileSnap(data).serialize(new DataTree(), new HashMap<>(), new File(data, "snapshot." + snapshot), false);
+		if (torn != null) {
+			Files.write(data.toPath().resolve("snapshot." + torn), new byte[300]);
+		}
+		try (FileTxnLog log = new FileTxnLog(data)) {
+			for (String zxid : zxids.split(" ")) {
+				TxnHeader header = new TxnHeader(1, 1, Long.parseLong(zxid, 16), 0, OpCode.error);
+				log.append(new Request(1, 1, OpCode.error, header, new ErrorTxn(-101), header.getZxid()));
+			}
+			log.commit();
+		}
+		assertThat(MemberArchive.replay(archiveWithoutPadding(data))).isEqualTo(state);
+	}
+
+	private Path archiveWithoutPadding(File data) throws IOException {
+		Path archive = this.folder.resolve("member.tar");
+		try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(archive))) {
+			for (File file : data.listFiles()) {
+				try (FileChannel channel = FileChannel.open(file.toPath(), StandardOpenOption.WRITE)) {
+					channel.truncate(4096);
+				}
+				tar.putArchiveEntry(new TarArchiveEntry(file, file.getName()));
+				Files.copy(file.toPath(), tar);
+				tar.closeArchiveEntry();
+			}
+		}
+		return archive;
 	}
 
 	/** Each entry is a snapshot that has the entry's name in the znode /source. */

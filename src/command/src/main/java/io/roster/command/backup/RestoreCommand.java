@@ -200,6 +200,10 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 		if (!writesZnodes(result) && count(result, "refused") == 0) {
 			terminal().print("No znode needs to be written.");
 		}
+		if (result.getBoolean("logGap", false)) {
+			terminal().printError("warning: the archive's transaction log has a gap that no readable snapshot covers. "
+					+ "The writes in the gap are missing. If you can, use the archive of another member.");
+		}
 	}
 
 	private void printLeftOut(JsonArray trees) {

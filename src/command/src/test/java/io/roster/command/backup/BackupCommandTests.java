@@ -100,6 +100,19 @@ class BackupCommandTests {
 		this.server.run("restore", "--yes", file.toString()).assertFailed(69, "Repeat the same restore");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "--dry-run", "--yes" })
+	void aGapInTheLogIsOnlyAWarning(String option) throws IOException {
+		Path file = Files.write(this.folder.resolve("backup"), snapshot());
+		String plan = "{'logGap':true,'created':{'count':0},'changed':{'count':0},'refused':{'count':0}}";
+		this.server.answer("GET /caller", "{'role':'operator'}");
+		this.server.answer("POST /ensemble/restore?dryRun=true&all=true", plan);
+		this.server.answer("POST /ensemble/restore?dryRun=false", plan);
+		Run run = this.server.run("restore", option, file.toString());
+		assertThat(run.code()).isZero();
+		assertThat(run.err()).contains("has a gap");
+	}
+
 	@Test
 	void theJsonOfARestoreDistinguishesPlanAndResultAndOmitsThePrompt() throws Exception {
 		Path file = Files.write(this.folder.resolve("backup"), snapshot());
