@@ -128,6 +128,22 @@ spec:
           "expr" (printf "max(roster_config_refused{%s}) > 0" $registry)
           "summary" "Instances refuse stored configuration values."
           "description" "They run with the last good values, but their next start may fail.") }}
+        {{- include "roster.alert" (dict
+          "root" $
+          "name" "RosterDataDiffers"
+          "severity" "critical"
+          "for" "5m"
+          "expr" (printf "max(roster_ensemble_diverged{%s}) > 0" $registry)
+          "summary" "The data of the ZooKeeper members differs."
+          "description" "Restart no member yet: a damaged leader passes its data on.") }}
+        {{- include "roster.alert" (dict
+          "root" $
+          "name" "RosterServerCertificateExpires"
+          "severity" "warning"
+          "for" "5m"
+          "expr" (printf "max(roster_certificates_expiring{%s}) > 0" $registry)
+          "summary" "The certificate of a member or a server expires soon, or has expired."
+          "description" "The command roster status names the certificate and its date.") }}
         {{- if include "roster.tls" (dict "root" $ "atLeast" "offered") }}
         {{- include "roster.alert" (dict
           "root" $

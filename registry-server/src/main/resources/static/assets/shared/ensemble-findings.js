@@ -21,6 +21,15 @@ addMessages({
     'finding.chroot-missing': 'ZooKeeper 中不存在 chroot {path}，且无法创建。目前无法注册或加锁。',
     'finding.chroot-missing.do': '请创建它并授予 Roster 全部权限，无需重启；或更正 ' +
       'spring.cloud.zookeeper.connect-string。',
+    'finding.certificate-expired': '{place} 的证书“{subject}”已于 {date} 过期。',
+    'finding.certificate-expired.do': '新连接会失败，请先更新证书，再执行任何重启。' +
+      '参见“Operate Roster”中的“RosterServerCertificateExpires”。',
+    'finding.certificate-expires': '{place} 的证书“{subject}”将于 {date} 过期。',
+    'finding.certificate-expires.do': '请更新证书。' +
+      '参见“Operate Roster”中的“RosterServerCertificateExpires”。',
+    'finding.data-differs': 'ZooKeeper 各成员的数据不一致。',
+    'finding.data-differs.do': '暂时不要重启任何成员。' +
+      '参见“Operate Roster”中的“A member has missed writes”。',
     'finding.member-alone': 'ZooKeeper 成员 {member} 脱离集群单独运行，持有独立的数据和锁。',
     'finding.member-alone.do': '请立即停止它，为它配置成员列表，并替换它的数据。',
     'finding.member-down': 'ZooKeeper 成员 {member} 已停止：它拒绝连接。',
@@ -73,12 +82,12 @@ function translateOr(key, english, values) {
 
 /**
  * Returns the findings in the user's language, worst first: {key, tone, detail, action}. A notice
- * has no tone.
+ * has no tone, unless a certificate expires: that belongs on the overview.
  */
 export function ensembleFindings({ findings = [] }) {
   return findings.map(({ code, severity, detail, action, values }) => ({
-    key: code + (values.member ?? ''),
-    tone: TONE[severity] ?? '',
+    key: code + (values.member ?? values.place ?? ''),
+    tone: code === 'certificate-expires' ? 'warn' : (TONE[severity] ?? ''),
     detail: translateOr('finding.' + code, detail, values),
     action: translateOr('finding.' + code + '.do', action, values),
   }));

@@ -79,6 +79,10 @@ public class EnsembleMonitor {
 	 */
 	private final TaskThread thread = new TaskThread("ensemble-survey");
 
+	private final Inspection inspection;
+
+	private final TaskThread inspectionThread = new TaskThread("ensemble-inspection");
+
 	private final Lock lock = new ReentrantLock();
 
 	private volatile @Nullable Survey lastSurvey;
@@ -93,7 +97,8 @@ public class EnsembleMonitor {
 	 * survey.
 	 */
 	EnsembleMonitor(Coordination coordination, JsonMapper json, EnsembleProperties properties,
-			ObjectProvider<EmbeddedMember> embedded) {
+			ObjectProvider<EmbeddedMember> embedded, Inspection inspection) {
+		this.inspection = inspection;
 		this.coordination = coordination;
 		this.embedded = embedded.getIfAvailable();
 		this.members = new MemberSurvey(coordination, properties.observerAddresses(), this.embedded);
@@ -103,6 +108,7 @@ public class EnsembleMonitor {
 		this.memberChanges = new MemberChanges(this.mirror, json);
 		this.reports = new MemberReports(this.mirror, json);
 		this.thread.repeat(this::survey, properties.surveyInterval());
+		this.inspectionThread.repeat(this::inspect, Inspection.INTERVAL);
 	}
 
 	/**
@@ -188,7 +194,8 @@ public class EnsembleMonitor {
 			if (survey == null || !isFresh(survey)) {
 				EnsembleStatus status = this.members.query();
 				Diagnosis.ServerState server = serverState();
-				survey = new Survey(status, diagnose(status, server), server.isConnected(), System.nanoTime());
+				EnsembleView view = this.inspection.addFindings(diagnose(status, server));
+				survey = new Survey(status, view, server.isConnected(), System.nanoTime());
 				this.lastSurvey = survey;
 				publishChanges(status, survey.view());
 			}
@@ -228,7 +235,8 @@ public class EnsembleMonitor {
 		boolean isConnected = this.coordination.sessionId().isPresent();
 		// An embedded member gives its own reason for refusing connections.
 		String refusal = (isConnected || this.embedded == null) ? this.mirror.refusal() : null;
-		boolean membersLogIn = this.embedded != null
+		// An expired certificate stops the members before they try the password.
+		boolean membersLogIn = this.embedded != null && !this.inspection.hasExpiredCertificate()
 				&& this.coordination.access().own().stream().noneMatch(DigestCredentials::isCertificate);
 		return new Diagnosis.ServerState(isConnected, !this.mirror.stale(), refusal, membersLogIn,
 				this.coordination.missingChroot());
@@ -271,6 +279,11 @@ public class EnsembleMonitor {
 		}
 	}
 
+	private void inspect() {
+		Survey survey = this.lastSurvey;
+		this.inspection.run((survey != null) ? survey.status() : status(), this.members);
+	}
+
 	private void survey() {
 		EnsembleStatus status = status();
 		if (this.embedded != null && this.embedded.config().servers().size() > 1) {
@@ -287,6 +300,7 @@ public class EnsembleMonitor {
 	@PreDestroy
 	void close() {
 		this.thread.close();
+		this.inspectionThread.close();
 		this.records.close();
 		this.mirror.close();
 	}

@@ -31,6 +31,12 @@ enum FindingType {
 			"The chroot {path} does not exist in ZooKeeper, and could not be created. Nothing can be registered or locked.",
 			"Create it, with all permissions for Roster: no restart is needed. Or correct spring.cloud.zookeeper.connect-string."),
 
+	CERTIFICATE_EXPIRED(Severity.CRITICAL, "The certificate '{subject}' of {place} expired at {date}.",
+			"Renew it before you restart anything: new connections fail. See 'RosterServerCertificateExpires' in 'Operate Roster'."),
+
+	DATA_DIFFERS(Severity.WARNING, "The data of the ZooKeeper members differs.",
+			"Restart no member yet. See 'A member has missed writes' in 'Operate Roster'."),
+
 	MEMBER_ALONE(Severity.WARNING, "ZooKeeper member {member} runs alone, with data and locks of its own.",
 			"Stop it at once, give it the list of members, and replace its data."),
 
@@ -77,6 +83,9 @@ enum FindingType {
 	ADDRESS_UNLISTED(Severity.WARNING,
 			"ZooKeeper does not serve at {member}, and the members' own list does not have this address.",
 			"If it is not another name of a member, remove it from spring.cloud.zookeeper.connect-string."),
+
+	CERTIFICATE_EXPIRES(Severity.NOTICE, "The certificate '{subject}' of {place} expires at {date}.",
+			"Renew it. See 'RosterServerCertificateExpires' in 'Operate Roster'."),
 
 	VOTERS_UNKNOWN(Severity.NOTICE, "The voting members of ZooKeeper are unknown: this server knows only observers.",
 			"To see them, add conf to the observers' 4lw.commands.whitelist, or add the voting members to "

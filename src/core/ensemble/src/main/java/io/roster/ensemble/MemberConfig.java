@@ -41,7 +41,7 @@ public record MemberConfig(int id, MemberAddress client, MemberStorage storage, 
 	 * them changes state or reveals a znode name. {@code mntr} is left out because its
 	 * metrics include the names of all top-level znodes, such as those of teams.
 	 */
-	static final String FOUR_LETTER_WORDS = "srvr,conf,ruok,isro,wchs";
+	static final String FOUR_LETTER_WORDS = "srvr,conf,ruok,isro,wchs,hash";
 
 	/**
 	 * Copies the collections and validates the server list, which may be empty.

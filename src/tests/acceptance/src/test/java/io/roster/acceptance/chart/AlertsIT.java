@@ -15,11 +15,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.DoublePredicate;
 
 import com.sun.net.httpserver.HttpServer;
+import com.sun.net.httpserver.HttpsConfigurator;
+import com.sun.net.httpserver.HttpsServer;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
 import io.roster.discovery.report.ReportOnConfig;
 import io.roster.discovery.report.ReportOnConfig.Refused;
+import io.roster.ensemble.DamagedData;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import io.roster.ensemble.TestCertificates;
@@ -183,6 +186,28 @@ class AlertsIT {
 		Scrape eleven = awaitMetric("roster_locks_expiries_total", (leases) -> leases == 11);
 		Situation.once(this.healthy, eleven).assertFires("RosterLeasesExpire", ofMinutes(5));
 		Situation.once(this.healthy, ten).assertSilent("RosterLeasesExpire");
+	}
+
+	@Test
+	void aMemberHasOtherDataAndTheLockServiceAnOldCertificate(@TempDir Path data) throws Exception {
+		TestCertificates old = TestCertificates.create(data, "old", "-startdate", "-88d", "-validity", "90");
+		HttpsServer https = HttpsServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		https.setHttpsConfigurator(new HttpsConfigurator(old.context(old)));
+		https.start();
+		this.resources.add(() -> https.stop(0));
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3, data, LocalEnsemble.FAST)) {
+			DamagedData.cause(ensemble, data);
+			try (RunningApplication server = RunningApplication.launch("registry-server", FreePorts.next(), data,
+					"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
+					"roster.console.lock-service=https://127.0.0.1:" + https.getAddress().getPort())) {
+				server.awaitReady();
+				Scrape during = AWAIT.until(() -> Scrape.of(server),
+						(scrape) -> scrape.sum("roster_ensemble_diverged") == 1
+								&& scrape.sum("roster_certificates_expiring") == 1);
+				Situation.once(this.healthy, during).assertFires("RosterDataDiffers", ofMinutes(5));
+				Situation.once(this.healthy, during).assertFires("RosterServerCertificateExpires", ofMinutes(5));
+			}
+		}
 	}
 
 	@Test

@@ -6,12 +6,14 @@ import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
 
+import io.roster.acceptance.Http;
 import io.roster.acceptance.Repository;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -81,6 +83,12 @@ class MachineFaultsIT {
 	private static void verify(Site site, Users users, Ledger ledger) {
 		site.machines().awaitServing();
 		users.verify();
+		for (Machine machine : site.machines().all()) {
+			assertThat(machine.output()).as("the log of %s", machine)
+				.doesNotContain("The data of the ZooKeeper members differs");
+			assertThat(Http.get(machine.uri("/api/v1/ensemble")).body()).contains("findings")
+				.doesNotContain("data-differs", "certificate-expire");
+		}
 		log.info("All machines agree: {}", ledger);
 	}
 
