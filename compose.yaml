@@ -19,7 +19,7 @@ x-member: &member
     ZOO_CFG_EXTRA: snapshotSizeFactor=-1
     # The transaction that ends a session lists all of its ephemeral znodes (ZOOKEEPER-4306).
     SERVER_JVMFLAGS: -Dzookeeper.jute.maxbuffer.extrasize=33554432
-    ZK_SERVER_HEAP: "128"
+    ZK_SERVER_HEAP: "256"
 
 x-application-environment: &application-environment
   # Without an API key, the services answer to their own container only.
