@@ -23,6 +23,7 @@ import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.CommitWindow;
 import io.roster.coordination.znode.Journal;
 import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
@@ -333,6 +334,7 @@ final class EventStore {
 		if (instances.size() <= this.maxStateInstances) {
 			byte[] state = EventFormat.write(instances);
 			if (state.length <= MAX_STATE_BYTES) {
+				CommitWindow.makeRoom(znodes, STATE, state.length);
 				ops.add(createOrUpdateOp(STATE, state));
 			}
 			else {

@@ -18,6 +18,7 @@ import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.thread.Tasks;
+import io.roster.coordination.znode.CommitWindow;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceData;

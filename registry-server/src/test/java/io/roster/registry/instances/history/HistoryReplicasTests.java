@@ -21,6 +21,7 @@ import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.Loggers;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException.NoNodeException;
+import org.apache.zookeeper.data.Stat;
 import org.apache.zookeeper.ZooDefs;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
+import static java.util.UUID.randomUUID;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -86,6 +88,30 @@ class HistoryReplicasTests {
 			});
 			assertThat(this.program.client().checkExists().forPath(stays)).isNotNull();
 		}
+	}
+
+	@Test
+	void theLast500TransactionsHoldAtMost8MegabytesOfTheState() throws Exception {
+		for (int i = 0; i < 500; i++) {
+			// Random names cannot be compressed.
+			add("%s%s%s%sx".formatted(randomUUID(), randomUUID(), randomUUID(), randomUUID()));
+		}
+		try (Replica replica = new Replica(1)) {
+			await().atMost(BOUND).ignoreException(NoNodeException.class).until(() -> replica.written().size() == 500);
+			Stat first = rewriteState(replica, "first");
+			Stat second = rewriteState(replica, "second");
+			long bytes = (long) second.getDataLength() * (second.getVersion() - first.getVersion());
+			assertThat(second.getDataLength()).isGreaterThan(40_000);
+			assertThat(500 * bytes / (second.getMzxid() - first.getMzxid())).isBetween(1L, 8_000_000L);
+		}
+	}
+
+	private Stat rewriteState(Replica replica, String service) throws Exception {
+		add(service);
+		await().atMost(BOUND)
+			.ignoreException(NoNodeException.class)
+			.until(replica::written, List.of("JOINED " + service)::equals);
+		return this.program.client().checkExists().forPath(EventStore.ROOT + "/state");
 	}
 
 	@Test

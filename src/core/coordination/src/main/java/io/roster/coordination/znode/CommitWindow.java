@@ -1,9 +1,8 @@
-package io.roster.registry.instances.imports;
+package io.roster.coordination.znode;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
-import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.Op;
 
 /**
@@ -15,7 +14,7 @@ import org.apache.zookeeper.Op;
  * proportion to its size, the window holds about 8 MB of such writes, for any number of
  * znodes and replicas.
  */
-final class CommitWindow {
+public final class CommitWindow {
 
 	private static final int BYTES_PER_TRANSACTION = 16_000;
 
@@ -26,8 +25,11 @@ final class CommitWindow {
 	 * Sends the empty transactions for one write, and none for a small write. They change
 	 * no znode and trigger no watch. The replies do not matter, because a failed check is
 	 * a transaction, too.
+	 * @param znodes the session of the write
+	 * @param path the znode that is written
+	 * @param bytes the size of its data
 	 */
-	static void makeRoom(Znodes znodes, String path, int bytes) {
+	public static void makeRoom(Znodes znodes, String path, int bytes) {
 		for (int i = 0; i < bytes / BYTES_PER_TRANSACTION; i++) {
 			CompletableFuture<?> unused = znodes.commit(List.of(Op.check(path, Znodes.ANY_VERSION)));
 		}
