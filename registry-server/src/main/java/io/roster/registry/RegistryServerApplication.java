@@ -1,5 +1,6 @@
 package io.roster.registry;
 
+import io.roster.ensemble.TransactionLimit;
 import io.roster.http.client.IdleConnections;
 import io.roster.http.health.EventThreadHealthIndicator;
 import io.swagger.v3.oas.annotations.OpenAPIDefinition;
@@ -30,6 +31,7 @@ public class RegistryServerApplication {
 	 */
 	public static void main(String[] args) {
 		IdleConnections.limit();
+		TransactionLimit.raise();
 		SpringApplication.run(RegistryServerApplication.class, args);
 	}
 

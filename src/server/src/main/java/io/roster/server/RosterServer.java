@@ -1,6 +1,7 @@
 package io.roster.server;
 
 import io.roster.command.Roster;
+import io.roster.ensemble.TransactionLimit;
 import io.roster.http.access.AccessRules;
 import io.roster.http.client.IdleConnections;
 import io.roster.lockservice.LockServiceApplication;
@@ -45,6 +46,7 @@ public class RosterServer {
 	 */
 	public static void main(String[] args) {
 		IdleConnections.limit();
+		TransactionLimit.raise();
 		if (args.length > 0 && Roster.isCommand(args[0])) {
 			Roster.main(args);
 		}

@@ -28,11 +28,6 @@ final class SharedJvm {
 
 	private static final String JUTE_PROPERTY = "jute.maxbuffer";
 
-	/** Holds the paths of a team's default quota: 100,000 znodes, with 330 bytes each. */
-	private static final int EXTRA_SIZE = 32 * 1024 * 1024;
-
-	private static final String EXTRA_SIZE_PROPERTY = "zookeeper.jute.maxbuffer.extrasize";
-
 	private static final String UNUSED_CONTAINERS_PROPERTY = "znode.container.maxNeverUsedIntervalMs";
 
 	private static final String QUOTA_PROPERTY = "zookeeper.enforceQuota";
@@ -49,7 +44,7 @@ final class SharedJvm {
 		// The default procedure exits the JVM, including the application that embeds the
 		// member.
 		ServiceUtils.setSystemExitProcedure(RunningMember::handleExitRequest);
-		raiseExtraSize();
+		TransactionLimit.raise();
 		raiseJuteMaxbuffer();
 		Properties system = System.getProperties();
 		// ZooKeeper 3.10 deletes containers that never had a child, which 3.9 has kept.
@@ -117,16 +112,6 @@ final class SharedJvm {
 		QuorumPeerConfig parsed = new QuorumPeerConfig();
 		parsed.parseProperties(properties);
 		return parsed;
-	}
-
-	/**
-	 * Lets members read the transaction that ends a session, which lists all of its
-	 * ephemeral znodes (ZOOKEEPER-4306). Must run before {@link BinaryInputArchive} is
-	 * loaded. ZooKeeper's default is {@code jute.maxbuffer}, which may be higher.
-	 */
-	private static void raiseExtraSize() {
-		int extraSize = Math.max(EXTRA_SIZE, Integer.getInteger(JUTE_PROPERTY, 0));
-		System.getProperties().putIfAbsent(EXTRA_SIZE_PROPERTY, String.valueOf(extraSize));
 	}
 
 	/**
