@@ -79,7 +79,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Loggers, a refusing port, a TCP proxy and certificates, for the tests of other modules. -->
+            <!-- Loggers, a refusing port, a TCP proxy, certificates and damaged data, for the tests of other modules. -->
             <id>proxy</id>
             <phase>${test.jar.phase}</phase>
             <goals>
@@ -87,6 +87,8 @@
             </goals>
             <configuration>
               <includes>
+                <include>io/roster/ensemble/Clients.class</include>
+                <include>io/roster/ensemble/DamagedData.class</include>
                 <include>io/roster/ensemble/Loggers.class</include>
                 <include>io/roster/ensemble/RefusingPort.class</include>
                 <include>io/roster/ensemble/TcpProxy*</include>
