@@ -105,6 +105,7 @@ class ArchitectureTests {
 			entry("locks.spring.withlock.WithLockPostProcessor", "finds a user's private methods, to refuse them"),
 			entry("lockservice.QuickReconnects", "the client's pause before a reconnect has no setting"),
 			entry("quickstart.DemoTether", "starts a main class by its name, and handles signals"),
+			entry("registry.ensemble.backup.LogContinuity", "reads zxids and file names as the server writes them"),
 			entry("registry.ensemble.backup.MemberArchive", "reads a member's snapshots with the server's own code"),
 			entry("registry.ensemble.embedded.MemberLogin", "names the server's login module"));
 
