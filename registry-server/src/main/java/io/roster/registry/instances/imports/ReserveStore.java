@@ -1,6 +1,7 @@
 package io.roster.registry.instances.imports;
 
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -63,6 +64,8 @@ final class ReserveStore implements AutoCloseable {
 	 * The most recently serialized content of each znode, keyed by path.
 	 */
 	private final Map<String, SerializedReserve> formatted = new ConcurrentHashMap<>();
+
+	private final Map<String, DelayedWrite> delayedByPath = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean failing = new AtomicBoolean();
 
@@ -128,9 +131,18 @@ final class ReserveStore implements AutoCloseable {
 	 * znode are omitted, and the reserves of other services are left unchanged. Failures
 	 * are not thrown, and only the first of consecutive failures is logged. The next call
 	 * retries the write. A large reserve that was just written is left to a later call.
+	 * If that call lacks the service, as after the loss of the other centre, it writes
+	 * the delayed list at once.
 	 */
 	void write(String centre, Map<String, Map<String, InstanceData>> services) {
-		ImportedInstances.writeAll(services.entrySet(), (each) -> write(each.getKey(), centre, each.getValue()),
+		Map<String, Map<String, InstanceData>> lists = new HashMap<>(services);
+		this.delayedByPath.forEach((path, delayed) -> {
+			if (delayed.centre().equals(centre) && !services.containsKey(delayed.service())) {
+				this.lastWriteNanosByPath.remove(path);
+				lists.put(delayed.service(), delayed.instances());
+			}
+		});
+		ImportedInstances.writeAll(lists.entrySet(), (each) -> write(each.getKey(), centre, each.getValue()),
 				(each, failure) -> {
 					if (!this.failing.getAndSet(true)) {
 						log.warn("The reserve of {} cannot be written: {}", each.getKey(), failure.toString());
@@ -158,7 +170,12 @@ final class ReserveStore implements AutoCloseable {
 		});
 		byte[] data = (current != null) ? current.written().data() : new byte[0];
 		Node node = this.mirror.snapshot().node(path).orElse(null);
-		if (isUpToDate(node, data) || isTooSoon(path, data)) {
+		this.delayedByPath.remove(path);
+		if (isUpToDate(node, data)) {
+			return CompletableFuture.completedFuture(null);
+		}
+		if (isTooSoon(path, data)) {
+			this.delayedByPath.put(path, new DelayedWrite(service, centre, instances));
 			return CompletableFuture.completedFuture(null);
 		}
 		if (data.length > SMALL_RESERVE_BYTES) {
@@ -243,6 +260,10 @@ final class ReserveStore implements AutoCloseable {
 	@Override
 	public void close() {
 		this.mirror.close();
+	}
+
+	private record DelayedWrite(String service, String centre, Map<String, InstanceData> instances) {
+
 	}
 
 	private record ParsedReserve(Node node, Map<String, InstanceData> instances) {

@@ -224,6 +224,15 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	void aDelayedChangeIsWrittenWhenTheOtherCentreIsLost() throws Exception {
+		start(10);
+		reserve("bikes", 5_000);
+		reserve("bikes", 5_001);
+		this.registry.runRound();
+		assertThat(this.store.read("bikes", "west")).hasSize(5_001);
+	}
+
+	@Test
 	void theLast500TransactionsHoldAtMost8MegabytesOfReserves() throws Exception {
 		start(10);
 		reserve("bikes", 5_000);
