@@ -22,8 +22,8 @@ addMessages({
     'backup.sure': 'Restore this backup?',
     'backup.stays': 'What was created since stays, and so do instances and held locks.',
     'backup.newest': 'The newest of its {znodes} {znodes|znode|znodes} was written at {at}.',
-    'backup.gap':
-      'The transaction log of this archive has a gap that no readable snapshot covers. The writes in the gap are missing. If you can, use the archive of another member.',
+    'backup.gap': 'The transaction log of this archive has a gap that no readable snapshot covers. ' +
+      'The writes in the gap are missing. If you can, use the archive of another member.',
     'backup.tokens': 'The fencing tokens are raised.',
     'backup.created': 'Missing, and created: {count}',
     'backup.changed': 'Changed. What was written since is lost: {count}',
@@ -46,8 +46,7 @@ addMessages({
     'backup.sure': '恢复此备份？',
     'backup.stays': '备份之后新建的内容、实例和已持有的锁保持不变。',
     'backup.newest': '备份中有 {znodes} 个 znode，最近一次写入是 {at}。',
-    'backup.gap':
-      '此归档的事务日志有缺口，且没有可读的快照覆盖它。缺口中的写入不会恢复。如有可能，请使用其他成员的归档。',
+    'backup.gap': '此归档的事务日志有缺口，且没有可读的快照覆盖它。缺口中的写入不会恢复。如有可能，请使用其他成员的归档。',
     'backup.tokens': '会提高 fencing token。',
     'backup.created': '缺失，将创建：{count}',
     'backup.changed': '有更改，之后写入的内容将丢失：{count}',
