@@ -199,14 +199,15 @@ public final class ProbedHttpProtocol extends Http11NioProtocol {
 
 	/**
 	 * Makes Tomcat close the connection as if the client had disconnected. A request that
-	 * has just been read still gets its response.
+	 * has just been read still gets its response. A connection with unread bytes stays,
+	 * because it waits for the server and not for its client.
 	 */
 	private static void shutdownInput(NioSocketWrapper connection) {
 		SocketChannel channel = connection.getSocket().getIOChannel();
 		try {
 			// The buffers of a closed connection may already be reused for another
 			// channel.
-			if (channel != null && !connection.isClosed()) {
+			if (channel != null && !connection.isClosed() && channel.socket().getInputStream().available() == 0) {
 				channel.shutdownInput();
 			}
 		}

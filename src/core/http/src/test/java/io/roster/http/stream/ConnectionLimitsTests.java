@@ -119,6 +119,33 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_EVICTION)
+	void aFullServerAnswersTheRequestsInItsBacklog() throws IOException {
+		String closing = "GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
+		start();
+		for (int i = 0; i < 10; i++) {
+			send(closing.formatted("/waits"));
+		}
+		await().atMost(BOUND).until(() -> waits().size() == 10);
+		this.protocol.setMaxConnections(10);
+		// Tomcat has already reserved a place for the next connection.
+		send("").close();
+		for (int round = 0; round < 40; round++) {
+			List<Socket> backlog = new ArrayList<>();
+			for (int i = 0; i < 80; i++) {
+				backlog.add(send(closing.formatted("/actuator/health")));
+			}
+			send(closing.formatted("/waits"));
+			waits().remove(0).setResult("done");
+			for (Socket socket : backlog) {
+				assertThat(status(socket)).isEqualTo(OK);
+				socket.close();
+			}
+			await().pollDelay(Duration.ZERO).atMost(BOUND).until(() -> waits().size() == 10);
+		}
+	}
+
+	@Test
 	void manyMoreConnectionsMayBeIdleThanMayHaveARequest() {
 		start("roster.stream.max-open=100");
 		assertThat(this.protocol.getMaxRequests()).isEqualTo(600);
