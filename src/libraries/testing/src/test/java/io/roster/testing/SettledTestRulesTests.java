@@ -37,6 +37,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.params.provider.Arguments.arguments;
+import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
  * The settled rules of {@code roster-test}. Each row is a test suite that passes with a
@@ -81,6 +82,11 @@ class SettledTestRulesTests {
 			Stream.of("+2", "-2", "~").forEach((step) -> perform(step, context));
 			assertThatNoException().isThrownBy(() -> runTest(SwitchedOff.class, (same) -> perform("=", same)));
 		});
+	}
+
+	@Test
+	void aMockOfTestServicesGetsNoCalls() throws Exception {
+		runTest(MockOfTestServices.class, (context) -> verifyNoInteractions(context.getBean(TestServices.class)));
 	}
 
 	private void perform(String step, ApplicationContext context) {
@@ -167,6 +173,11 @@ class SettledTestRulesTests {
 		CuratorFramework legacy() {
 			throw new IllegalStateException("The test replaces this bean");
 		}
+
+	}
+
+	@MockitoBean(types = TestServices.class)
+	static class MockOfTestServices extends SwitchedOff {
 
 	}
 

@@ -156,6 +156,19 @@ class JavaAgentIT {
 		}
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "webmvc", "webflux" })
+	void aGatewayReportsAMissingApiWhenItForwardsALane(String kind, CapturedOutput log) throws Exception {
+		SpringApplicationBuilder withoutApi = new SpringApplicationBuilder()
+			.resourceLoader(new DefaultResourceLoader(new FilteredClassLoader(Baggage.class)));
+		try (ConfigurableApplicationContext gateway = gateway(withoutApi, kind, "roster.lanes.allowed=anna")) {
+			forwarded(gateway, "/fixed/", "", "tenant=a");
+			assertThat(log).doesNotContain(WARNING);
+			forwarded(gateway, "/fixed/", "", "lane=anna");
+			assertThat(log).containsOnlyOnce("Add the dependency io.opentelemetry:opentelemetry-api");
+		}
+	}
+
 	@Test
 	void aGatewayWithoutFailoverNamesTheSettingOfTheAgent(CapturedOutput log) throws Exception {
 		try (ConfigurableApplicationContext gateway = gateway("webmvc", "roster.discovery.failover.enabled=false")) {
@@ -218,9 +231,14 @@ class JavaAgentIT {
 	}
 
 	private static ConfigurableApplicationContext gateway(String kind, String property) {
+		return gateway(new SpringApplicationBuilder(), kind, property);
+	}
+
+	private static ConfigurableApplicationContext gateway(SpringApplicationBuilder application, String kind,
+			String property) {
 		boolean reactive = kind.equals("webflux");
 		String prefix = "spring.cloud.gateway.server." + kind;
-		return run(new SpringApplicationBuilder(reactive ? Hops.OnNetty.class : Hops.Gateway.class),
+		return run(application.sources(reactive ? Hops.OnNetty.class : Hops.Gateway.class),
 				List.of(property, "spring.main.web-application-type=" + (reactive ? "reactive" : "servlet"),
 						"spring.autoconfigure.exclude=", prefix + ".enabled=true", prefix + ".routes[0].id=balanced",
 						prefix + ".routes[0].uri=lb://next", prefix + ".routes[0].predicates[0]=Path=/balanced/**",
