@@ -17,6 +17,8 @@ import org.springframework.test.context.ContextConfiguration;
 /**
  * The application on an ensemble that is there already. Spring gives both to all classes
  * with the same properties, so a class that runs beside others has a property of its own.
+ * Two classes share one if the first uses only instances, and the second only
+ * configuration.
  */
 @ContextConfiguration(initializers = AbstractServerTests.OwnEnsemble.class)
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT,

@@ -34,7 +34,7 @@ import org.springframework.test.context.TestPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks src/docs/how-to/move-from-config-server.md with applications that start. */
-@TestPropertySource(properties = "test.own=config-repository")
+@TestPropertySource(properties = "test.own=services-and-config-repository")
 class ConfigRepositoryTests extends AbstractServerTests {
 
 	private static final String KEY = "of-all-applications";

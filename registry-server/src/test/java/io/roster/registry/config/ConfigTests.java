@@ -31,7 +31,7 @@ import org.springframework.test.context.TestPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-@TestPropertySource(properties = "test.own=config")
+@TestPropertySource(properties = "test.own=eureka-and-config")
 class ConfigTests extends AbstractServerTests {
 
 	@Autowired

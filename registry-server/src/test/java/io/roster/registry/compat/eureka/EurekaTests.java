@@ -44,7 +44,7 @@ import static org.awaitility.Awaitility.await;
  * Eureka's calls, as its clients were recorded to make them. The clients themselves are
  * in src/tests/acceptance.
  */
-@TestPropertySource(properties = "test.own=eureka")
+@TestPropertySource(properties = "test.own=eureka-and-config")
 class EurekaTests extends AbstractServerTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -29,7 +29,7 @@ import org.springframework.test.context.TestPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-@TestPropertySource(properties = "test.own=services")
+@TestPropertySource(properties = "test.own=services-and-config-repository")
 class ServicesTests extends AbstractServerTests {
 
 	@Test
