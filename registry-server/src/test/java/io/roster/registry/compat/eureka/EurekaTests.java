@@ -22,6 +22,7 @@ import io.roster.registry.Problems;
 import io.roster.registry.RegistryServerApplication;
 import io.roster.registry.instances.registration.RegistrationProperties;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -267,6 +268,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theTimeOfTheLastHeartbeatIsShown() throws Exception {
 		String path = "/eureka/apps/EU-RENEWED/127.0.0.1:eu-renewed:9410";
 		long before = System.currentTimeMillis();
@@ -382,6 +384,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void twoReplicasSendTheSameChanges() throws Exception {
 		Instant before = Instant.now();
 		try (ConfigurableApplicationContext second = new SpringApplicationBuilder(RegistryServerApplication.class)

@@ -173,6 +173,7 @@ class ServiceStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void readersThatLeaveAtOnceLeaveNoStreamOpen() throws Exception {
 		byte[] request = "GET /api/v1/console/stream HTTP/1.0\r\n\r\n".getBytes(StandardCharsets.US_ASCII);
 		for (int i = 0; i < 500; i++) {

@@ -12,6 +12,7 @@ import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
 import io.roster.registry.RegistryServerApplication;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -219,6 +220,7 @@ class RestRegistrationTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void allProtocolsRejectNewRegistrationsAtTheLimit() throws Exception {
 		try (ConfigurableApplicationContext full = new SpringApplicationBuilder(RegistryServerApplication.class).run(
 				"--server.port=0", "--spring.cloud.zookeeper.connect-string=" + connectString(),
