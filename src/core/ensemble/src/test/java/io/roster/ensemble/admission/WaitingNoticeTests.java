@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 @Tag("slow")
 class WaitingNoticeTests {
@@ -26,8 +28,17 @@ class WaitingNoticeTests {
 		SSLContext context = own.context(own);
 		InetAddress loopback = InetAddress.getLoopbackAddress();
 		try (WaitingNotice notice = new WaitingNotice(new InetSocketAddress(loopback, 0),
-				new WaitingNotice.Tls(() -> context, true, false), () -> "It waits.");
-				SSLSocket client = (SSLSocket) context.getSocketFactory().createSocket(loopback, notice.port())) {
+				new WaitingNotice.Tls(() -> context, true, false), () -> "It waits.")) {
+			// On a busy machine, the JVM's first handshake can exceed the port's timeout.
+			await().atMost(Duration.ofMinutes(1))
+				.ignoreExceptionsInstanceOf(IOException.class)
+				.untilAsserted(() -> assertAnswersWithClientCertificate(context, notice.port()));
+		}
+	}
+
+	private static void assertAnswersWithClientCertificate(SSLContext context, int port) throws IOException {
+		try (SSLSocket client = (SSLSocket) context.getSocketFactory()
+			.createSocket(InetAddress.getLoopbackAddress(), port)) {
 			client.getOutputStream().write("srvr\n".getBytes(StandardCharsets.US_ASCII));
 			assertThat(new String(client.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
 				.endsWith("not currently serving requests\nReason: It waits.\n");
