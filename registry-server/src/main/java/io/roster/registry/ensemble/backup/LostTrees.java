@@ -36,13 +36,24 @@ final class LostTrees {
 	/** Returns the sorted paths that an operator must name to restore the lost data. */
 	Set<String> find() throws KeeperException, InterruptedException {
 		if (this.isOtherEnsemble) {
-			return findTrees((tree) -> true, this::readIfSameSize, this::lacksData);
+			Set<String> originals = findOriginals();
+			return findTrees((tree) -> !originals.contains(tree), this::readIfSameSize, this::lacksData);
 		}
-		Set<String> suspects = findTrees((tree) -> true, (znode) -> this.session.stat(znode.path()), this::showsLoss);
+		Set<String> suspects = findTrees((tree) -> true, this::stat, this::showsLoss);
 		if (suspects.isEmpty()) {
 			return suspects;
 		}
 		return findTrees(suspects::contains, this::readIfSameSize, this::lacksData);
+	}
+
+	/**
+	 * After a move to another ensemble and back, the backup has only a copy of a tree.
+	 * The original has lost nothing, unless a program has written to the copy.
+	 */
+	private Set<String> findOriginals() throws KeeperException, InterruptedException {
+		Set<String> originals = findTrees((tree) -> true, this::stat, Comparison::isOlderTop);
+		originals.removeAll(findTrees(originals::contains, this::stat, Comparison::isCopyChanged));
+		return originals;
 	}
 
 	private boolean showsLoss(Comparison comparison) {
@@ -80,8 +91,12 @@ final class LostTrees {
 		return !mayBeNewContainer && comparison.isCounterBehind();
 	}
 
+	private CompletableFuture<Reply> stat(StoredZnode saved) {
+		return this.session.stat(saved.path());
+	}
+
 	private CompletableFuture<Reply> readIfSameSize(StoredZnode saved) {
-		return this.session.stat(saved.path()).thenCompose((current) -> {
+		return stat(saved).thenCompose((current) -> {
 			if (current.isDone() && Objects.requireNonNull(current.node().stat()).getDataLength() == saved.size()) {
 				return this.session.znodes().read(saved.path());
 			}
@@ -143,6 +158,15 @@ final class LostTrees {
 
 		Stat stat() {
 			return Objects.requireNonNull(this.current.node().stat());
+		}
+
+		boolean isOlderTop() {
+			boolean isExistingTop = this.saved.path().equals(this.tree) && this.current.isDone();
+			return isExistingTop && stat().getCtime() < this.saved.stat().getCtime();
+		}
+
+		boolean isCopyChanged() {
+			return this.saved.stat().getVersion() > 0 || (this.current.isDone() && isCounterBehind());
 		}
 
 		boolean isCounterBehind() {

@@ -112,6 +112,32 @@ class RestoreScopeTests {
 		assertThat(plan(backup).refused().paths()).as("after the named command").isEmpty();
 	}
 
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', textBlock = """
+			nobody has used the copy  | /other   | false
+			the copy has a new value  | /app/a   | true
+			the copy has a new znode  | /app/b   | true
+			""")
+	void afterAMoveAndBackOnlyAChangedCopyIsALoss(String name, String written, boolean isLost, @TempDir Path folder)
+			throws Exception {
+		apply("/app/a=1");
+		Path backup;
+		try (LocalEnsemble second = LocalEnsemble.start(1);
+				Nodes movedPrograms = new Nodes(second.connectString());
+				Coordination moved = Coordination.connect(second.connectString(), Duration.ofSeconds(30),
+						CoordinationOptions.defaults())) {
+			assertThat(moved.awaitConnected(Duration.ofMinutes(1))).isTrue();
+			Backups movedBackups = new Backups(moved, ROOTS, List.of(), new EnsembleUse(true, List.of()),
+					Clock.systemUTC());
+			movedBackups.restore(backUp(folder), new Backups.Request(null, false, true), Site.record());
+			movedPrograms.write(written, "3");
+			backup = backUp(movedBackups, folder);
+		}
+		apply("/app/a=2");
+		assertThat(restore(backup, null).refused().paths()).isEqualTo(isLost ? List.of("/app") : List.of());
+		assertZnode("/app/a=2");
+	}
+
 	@Test
 	void aDryRunNamesALostTreeAndItsQuotaButAnotherPathSucceeds(@TempDir Path folder) throws Exception {
 		apply("/a$b/c=1 /zookeeper/quota/a$b/zookeeper_limits=count=9,bytes=-1");
@@ -171,9 +197,13 @@ class RestoreScopeTests {
 	}
 
 	private Path backUp(Path folder) throws Exception {
+		return backUp(this.backups, folder);
+	}
+
+	private static Path backUp(Backups source, Path folder) throws Exception {
 		Path file = folder.resolve("backup");
 		try (SnapshotWriter snapshot = new SnapshotWriter(); OutputStream out = Files.newOutputStream(file)) {
-			this.backups.backUp(snapshot, false);
+			source.backUp(snapshot, false);
 			snapshot.transferTo(out);
 		}
 		return file;
