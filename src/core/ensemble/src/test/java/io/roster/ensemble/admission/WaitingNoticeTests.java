@@ -30,9 +30,10 @@ class WaitingNoticeTests {
 		try (WaitingNotice notice = new WaitingNotice(new InetSocketAddress(loopback, 0),
 				new WaitingNotice.Tls(() -> context, true, false), () -> "It waits.")) {
 			// On a busy machine, the JVM's first handshake can exceed the port's timeout.
-			await().atMost(Duration.ofMinutes(1))
-				.ignoreExceptionsInstanceOf(IOException.class)
-				.untilAsserted(() -> assertAnswersWithClientCertificate(context, notice.port()));
+			await().atMost(Duration.ofMinutes(1)).ignoreExceptionsInstanceOf(IOException.class).until(() -> {
+				assertAnswersWithClientCertificate(context, notice.port());
+				return true;
+			});
 		}
 	}
 
