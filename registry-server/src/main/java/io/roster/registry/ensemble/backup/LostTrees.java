@@ -161,12 +161,16 @@ final class LostTrees {
 		}
 
 		boolean isOlderTop() {
-			boolean isExistingTop = this.saved.path().equals(this.tree) && this.current.isDone();
-			return isExistingTop && stat().getCtime() < this.saved.stat().getCtime();
+			return this.saved.path().equals(this.tree) && isCreatedEarlier();
 		}
 
 		boolean isCopyChanged() {
-			return this.saved.stat().getVersion() > 0 || (this.current.isDone() && isCounterBehind());
+			// The counter of a recreated znode begins again, whoever has used the copy.
+			return this.saved.stat().getVersion() > 0 || (isCreatedEarlier() && isCounterBehind());
+		}
+
+		private boolean isCreatedEarlier() {
+			return this.current.isDone() && stat().getCtime() < this.saved.stat().getCtime();
 		}
 
 		boolean isCounterBehind() {

@@ -114,13 +114,15 @@ class RestoreScopeTests {
 
 	@ParameterizedTest(name = "{0}")
 	@CsvSource(delimiter = '|', textBlock = """
-			nobody has used the copy  | /other   | false
-			the copy has a new value  | /app/a   | true
-			the copy has a new znode  | /app/b   | true
+			nobody has used the copy  | /other | /app/a=2                            | false
+			the latch has a new queue | /other | /app/a=2 -/app/leader /app/leader=  | false
+			a folder was built again  | /other | /app/a=2 -/app/cache /app/cache/z=1 | false
+			the copy has a new value  | /app/a | /app/a=2                            | true
+			the copy has a new znode  | /app/b | /app/a=2                            | true
 			""")
-	void afterAMoveAndBackOnlyAChangedCopyIsALoss(String name, String written, boolean isLost, @TempDir Path folder)
-			throws Exception {
-		apply("/app/a=1");
+	void afterAMoveAndBackOnlyAChangedCopyIsALoss(String name, String written, String stepsAtTheOriginal,
+			boolean isLost, @TempDir Path folder) throws Exception {
+		apply("/app/a=1 /app/leader/n= -/app/leader/n /app/cache/x=1 /app/cache/y=1");
 		Path backup;
 		try (LocalEnsemble second = LocalEnsemble.start(1);
 				Nodes movedPrograms = new Nodes(second.connectString());
@@ -133,7 +135,7 @@ class RestoreScopeTests {
 			movedPrograms.write(written, "3");
 			backup = backUp(movedBackups, folder);
 		}
-		apply("/app/a=2");
+		apply(stepsAtTheOriginal);
 		assertThat(restore(backup, null).refused().paths()).isEqualTo(isLost ? List.of("/app") : List.of());
 		assertZnode("/app/a=2");
 	}
