@@ -34,10 +34,10 @@ import org.springframework.stereotype.Component;
  * Exchanges instances with a real Consul agent while applications migrate. Imports the
  * instances of the agent's datacenter, and exports Roster's instances to the agent.
  * <p>
- * Only one replica synchronizes at a time. When no replica is left, the copies expire on
- * both sides. While the agent is unreachable, the imported instances are kept. While
- * ZooKeeper is unreachable, the replica that was last responsible continues with the
- * instances that it knows.
+ * Of the replicas that have an agent, one synchronizes at a time. When none is left, the
+ * copies expire on both sides. While the agent is unreachable, the imported instances are
+ * kept. While ZooKeeper is unreachable, the replica that was last responsible continues
+ * with the instances that it knows.
  * <p>
  * An instance is only exported while it is in service, because the agent removes a
  * service whose check has failed for a minute.
@@ -45,6 +45,8 @@ import org.springframework.stereotype.Component;
 @Slf4j
 @Component
 class ConsulPeerSync implements AutoCloseable {
+
+	private static final String TASK = "consul-peer";
 
 	private static final String MARKER_KEY = "registered-by";
 
@@ -140,6 +142,7 @@ class ConsulPeerSync implements AutoCloseable {
 	void start() {
 		if (this.properties.peer() != null) {
 			ConsulPeer agent = new ConsulPeer(this.properties.peer());
+			this.replicas.offer(List.of(TASK));
 			this.thread.repeat(() -> sync(agent), SYNC_INTERVAL);
 		}
 	}
@@ -150,7 +153,7 @@ class ConsulPeerSync implements AutoCloseable {
 	 */
 	private void sync(ConsulPeer agent) {
 		boolean stale = this.directory.stale();
-		boolean responsible = this.replicas.isResponsibleFor("consul-peer");
+		boolean responsible = this.replicas.isResponsibleFor(TASK, List.of(TASK));
 		if (responsible) {
 			this.roundsNotResponsible = 0;
 		}

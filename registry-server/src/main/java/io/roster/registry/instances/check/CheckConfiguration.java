@@ -34,7 +34,13 @@ class CheckConfiguration {
 		// Without credentials, only programs on this machine can register instances.
 		ProbeAddresses addresses = new ProbeAddresses(access.isOpen() || properties.allowLoopback(),
 				(port) -> OWN_PORTS.stream().map(environment::getProperty).anyMatch(String.valueOf(port)::equals));
-		return new CheckRounds(states, registrations, replicas, addresses);
+		return new CheckRounds(states, registrations, replicas, addresses, () -> describeReplica(environment));
+	}
+
+	/** Spring Cloud has looked up the host name at the start, so this does not block. */
+	private static String describeReplica(Environment environment) {
+		return environment.getProperty("spring.cloud.client.hostname", "localhost") + ":"
+				+ environment.getProperty("local.server.port");
 	}
 
 }

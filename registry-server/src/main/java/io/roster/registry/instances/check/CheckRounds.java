@@ -11,6 +11,7 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -42,6 +43,8 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * replica, its network, or a dependency of all health endpoints, such as another replica
  * of registry-server. Each further failure is stored only after it has lasted for the
  * grace period.
+ * <p>
+ * A call without an answer is repeated by a second replica, see {@link CheckRole}.
  */
 @Slf4j
 final class CheckRounds implements SmartLifecycle {
@@ -57,6 +60,12 @@ final class CheckRounds implements SmartLifecycle {
 	private static final Duration MAX_BACKOFF = Duration.ofMinutes(5);
 
 	private static final int BACKOFF_DIVISOR = 4;
+
+	/**
+	 * The longest interval while only another replica reaches the instance, so that the
+	 * status soon shows both the fault and its repair.
+	 */
+	private static final Duration CONTRADICTED_INTERVAL = Duration.ofSeconds(10);
 
 	private final ClientStates states;
 
@@ -79,16 +88,25 @@ final class CheckRounds implements SmartLifecycle {
 	 */
 	private final Map<String, Map<String, ScheduledCheck>> scheduledChecks = new HashMap<>();
 
+	/** The same checks, by {@link CheckRole#key()}. Confined to the timer thread. */
+	private final Map<String, ScheduledCheck> checksByKey = new HashMap<>();
+
+	private final SecondOpinions opinions;
+
+	private final AtomicBoolean replicasChanged = new AtomicBoolean();
+
 	private final MassFailure<ScheduledCheck> massFailure = new MassFailure<>(System::nanoTime);
 
 	private volatile @Nullable Subscription subscription;
 
-	CheckRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas, ProbeAddresses addresses) {
+	CheckRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas, ProbeAddresses addresses,
+			Supplier<String> replicaName) {
 		this.states = states;
 		this.registrations = registrations;
 		this.replicas = replicas;
 		this.timer.setRemoveOnCancelPolicy(true);
 		this.calls = new ProbeCalls(addresses, this.timer);
+		this.opinions = new SecondOpinions(replicas, replicaName, this::runOnTimerThread);
 	}
 
 	private static ThreadFactory createDaemonThreadFactory(String prefix) {
@@ -104,7 +122,26 @@ final class CheckRounds implements SmartLifecycle {
 	 */
 	@Override
 	public void start() {
-		this.subscription = this.states.subscribe((id, state) -> runOnTimerThread(() -> updateChecks(id, state)));
+		Subscription ofStates = this.states.subscribe((id, state) -> runOnTimerThread(() -> updateChecks(id, state)));
+		Subscription ofReplicas = this.replicas.onChange(() -> {
+			if (!this.replicasChanged.getAndSet(true)) {
+				runOnTimerThread(this::followReplicas);
+			}
+		});
+		this.subscription = () -> {
+			ofStates.close();
+			ofReplicas.close();
+		};
+	}
+
+	private void followReplicas() {
+		this.replicasChanged.set(false);
+		for (String key : this.opinions.openKeys()) {
+			ScheduledCheck scheduled = this.checksByKey.get(key);
+			if (scheduled != null) {
+				scheduled.followReplicas();
+			}
+		}
 	}
 
 	private void updateChecks(String id, Supplier<@Nullable ClientState> stateSupplier) {
@@ -137,6 +174,7 @@ final class CheckRounds implements SmartLifecycle {
 		}
 		else {
 			this.scheduledChecks.put(id, after);
+			after.values().forEach((scheduled) -> this.checksByKey.put(scheduled.role.key(), scheduled));
 		}
 	}
 
@@ -207,6 +245,8 @@ final class CheckRounds implements SmartLifecycle {
 
 		private final Probe probe;
 
+		private final CheckRole role;
+
 		private final long createdAtNanos = System.nanoTime();
 
 		/**
@@ -215,6 +255,12 @@ final class CheckRounds implements SmartLifecycle {
 		private HealthCheck check;
 
 		private HealthCheck.@Nullable State lastState;
+
+		/** Whether this replica decided on the check when it got the last result. */
+		private boolean decided;
+
+		/** The result to store, while it waits for the second opinion. */
+		private @Nullable ProbeResult pendingResult;
 
 		private int consecutiveResults;
 
@@ -238,10 +284,13 @@ final class CheckRounds implements SmartLifecycle {
 			this.principal = principal;
 			this.check = check;
 			this.probe = probe;
+			this.role = new CheckRole(CheckRounds.this.replicas, CheckRounds.this.opinions, System::nanoTime,
+					registrationId, check.id(), probe);
+			this.role.refresh();
 			// A client waits for the first result, so a new check runs immediately.
 			// Other checks are spread over their interval.
 			long delayMillis = 0;
-			if (check.reports() != 0) {
+			if (check.reports() != 0 && !this.role.owesOpinion()) {
 				delayMillis = ThreadLocalRandom.current().nextLong(probe.intervalMs());
 			}
 			this.nextRun = schedule(delayMillis);
@@ -277,11 +326,48 @@ final class CheckRounds implements SmartLifecycle {
 		ScheduledCheck update(HealthCheck check) {
 			this.check = check;
 			// The registration was rewritten, for example by a client that restarted.
-			if (this.backingOff && this.nextRun.cancel(false)) {
+			if (this.backingOff || isOverruled()) {
+				runNow();
+			}
+			return this;
+		}
+
+		/** The first replica stores its failure if the second opinion comes too late. */
+		private boolean isOverruled() {
+			return this.role.hasTakenOver() && this.check.fails() && this.lastState != HealthCheck.State.CRITICAL;
+		}
+
+		/** Does nothing while a call is in progress. */
+		private void runNow() {
+			if (this.nextRun.cancel(false)) {
 				this.backingOff = false;
 				this.nextRun = schedule(0);
 			}
-			return this;
+		}
+
+		/**
+		 * Reacts to a question or an opinion of another replica.
+		 */
+		void followReplicas() {
+			boolean owedOpinion = this.role.owesOpinion();
+			boolean wasContradicted = this.role.isContradicted();
+			this.role.refresh();
+			if (!this.role.calls()) {
+				forgetResults();
+			}
+			boolean isNewlyAsked = this.role.owesOpinion() && !owedOpinion;
+			if (isNewlyAsked || (this.role.isContradicted() && !wasContradicted)) {
+				runNow();
+			}
+			if (this.role.remainingWaitNanos() == 0) {
+				storePendingResult();
+			}
+		}
+
+		private void forgetResults() {
+			this.lastState = null;
+			this.pendingResult = null;
+			CheckRounds.this.massFailure.remove(this);
 		}
 
 		/**
@@ -289,17 +375,20 @@ final class CheckRounds implements SmartLifecycle {
 		 */
 		void cancel() {
 			this.cancelled = true;
-			CheckRounds.this.massFailure.remove(this);
+			forgetResults();
+			this.role.withdraw();
+			CheckRounds.this.checksByKey.remove(this.role.key(), this);
 			this.nextRun.cancel(false);
 		}
 
 		private void run() {
-			if (!CheckRounds.this.replicas.isResponsibleFor(this.registrationId)) {
-				this.lastState = null;
-				CheckRounds.this.massFailure.remove(this);
+			this.role.refresh();
+			if (!this.role.calls()) {
+				forgetResults();
 				this.nextRun = schedule(this.probe.intervalMs());
 				return;
 			}
+			this.role.callStarted();
 			Duration timeout = Duration.ofMillis(this.probe.timeoutMs());
 			if (!this.lastCallWasSlow && timeout.compareTo(SLOW_CALL_THRESHOLD) > 0) {
 				timeout = SLOW_CALL_THRESHOLD;
@@ -330,16 +419,20 @@ final class CheckRounds implements SmartLifecycle {
 			if (this.cancelled) {
 				return;
 			}
+			this.role.refresh();
 			if (result.timedOut() && timeout.toMillis() < this.probe.timeoutMs()) {
+				this.role.ask();
 				submitCall(true, Duration.ofMillis(this.probe.timeoutMs()), runStartNanos);
 				return;
 			}
 			this.lastCallWasSlow = callDuration.compareTo(SLOW_CALL_THRESHOLD) > 0;
 			boolean critical = result.state() == HealthCheck.State.CRITICAL;
-			if (result.state() == this.lastState) {
+			this.role.callEnded(!result.unanswered());
+			if (result.state() == this.lastState && this.role.decides() == this.decided) {
 				this.consecutiveResults++;
 			}
 			else {
+				this.decided = this.role.decides();
 				this.consecutiveResults = 1;
 				this.stateSinceNanos = System.nanoTime();
 				trackMassFailure(critical);
@@ -348,13 +441,32 @@ final class CheckRounds implements SmartLifecycle {
 			scheduleNextRun(critical, callDuration, runStartNanos);
 			int needed = critical ? this.probe.failures() : this.probe.successes();
 			boolean isNewResult = this.check.state() != result.state() || this.check.reports() == 0;
+			this.pendingResult = null;
 			if (this.consecutiveResults >= needed && isNewResult && !CheckRounds.this.massFailure.includes(this)) {
+				this.pendingResult = result;
+				storePendingResult();
+			}
+		}
+
+		private void storePendingResult() {
+			ProbeResult result = this.pendingResult;
+			if (result == null) {
+				return;
+			}
+			long waitNanos = this.role.remainingWaitNanos();
+			if (waitNanos > 0) {
+				ScheduledFuture<?> unused = CheckRounds.this.timer
+					.schedule(() -> runOnTimerThread(this::storePendingResult), waitNanos, TimeUnit.NANOSECONDS);
+				return;
+			}
+			this.pendingResult = null;
+			if (this.role.decides()) {
 				storeResult(result);
 			}
 		}
 
 		private void scheduleNextRun(boolean critical, Duration callDuration, long runStartNanos) {
-			boolean stillFailing = critical && this.check.fails();
+			boolean stillFailing = critical && this.check.fails() && !this.role.isContradicted();
 			boolean startingUp = stillFailing && System.nanoTime() - this.createdAtNanos < STARTUP_PERIOD.toNanos();
 			this.backingOff = stillFailing && this.lastCallWasSlow && !startingUp;
 			long backoffMillis = 0;
@@ -362,20 +474,24 @@ final class CheckRounds implements SmartLifecycle {
 				backoffMillis = computeBackoff(Duration.ofNanos(System.nanoTime() - this.stateSinceNanos)).toMillis();
 			}
 			long intervalMillis = startingUp ? Probe.MIN_INTERVAL.toMillis() : this.probe.intervalMs();
+			if (this.role.isContradicted()) {
+				intervalMillis = Math.min(intervalMillis, CONTRADICTED_INTERVAL.toMillis());
+			}
 			long elapsedMillis = Duration.ofNanos(System.nanoTime() - runStartNanos).toMillis();
 			long pauseMillis = Math.max(intervalMillis - elapsedMillis, callDuration.toMillis());
 			this.nextRun = schedule(Math.max(backoffMillis, pauseMillis));
 		}
 
 		private void trackMassFailure(boolean critical) {
-			if (!critical) {
-				CheckRounds.this.massFailure.markPassing(this);
-			}
-			else if (this.check.fails()) {
+			boolean hasFailedBefore = critical && this.check.fails();
+			if (!this.decided || hasFailedBefore) {
 				CheckRounds.this.massFailure.remove(this);
 			}
-			else {
+			else if (critical) {
 				CheckRounds.this.massFailure.markNewlyFailing(this);
+			}
+			else {
+				CheckRounds.this.massFailure.markPassing(this);
 			}
 		}
 

@@ -3,6 +3,7 @@ package io.roster.registry.instances.check;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.UnknownHostException;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
@@ -15,8 +16,9 @@ import java.util.function.IntPredicate;
  * all clients also run on this machine
  * @param ownPorts tests whether registry-server itself listens on a port. Other programs
  * on this machine may be checked at an externally reachable address
+ * @param resolver resolves the host names of instances
  */
-record ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts) {
+record ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts, Resolver resolver) {
 
 	/**
 	 * The addresses outside the link-local range at which clouds provide a machine's
@@ -24,6 +26,10 @@ record ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts) {
 	 */
 	private static final Set<String> METADATA = Set.of("fd00:ec2:0:0:0:0:0:254", "fd20:ce:0:0:0:0:0:254",
 			"100.100.100.200", "168.63.129.16");
+
+	ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts) {
+		this(allowLoopback, ownPorts, InetAddress::getByName);
+	}
 
 	/**
 	 * Returns whether a check may call an address. Wildcard, link-local, multicast and
@@ -51,6 +57,13 @@ record ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts) {
 		}
 		boolean isThisServer = this.ownPorts.test(port) && NetworkInterface.getByInetAddress(address) != null;
 		return !isThisServer;
+	}
+
+	@FunctionalInterface
+	interface Resolver {
+
+		InetAddress resolve(String host) throws UnknownHostException;
+
 	}
 
 }

@@ -71,9 +71,9 @@ final class ProbeCalls {
 	ProbeResult call(Probe probe, Duration timeout) {
 		AtomicBoolean timedOut = new AtomicBoolean();
 		try (Socket socket = new Socket()) {
-			InetAddress address = InetAddress.getByName(probe.address());
+			InetAddress address = this.addresses.resolver().resolve(probe.address());
 			if (!this.addresses.isAllowed(address, probe.port())) {
-				return new ProbeResult(State.CRITICAL, probe + ": registry-server does not call this address", false);
+				return ProbeResult.of(State.CRITICAL, probe + ": registry-server does not call this address");
 			}
 			Future<?> timeoutTask = this.timer.schedule(() -> {
 				timedOut.set(true);
@@ -89,13 +89,13 @@ final class ProbeCalls {
 			}
 		}
 		catch (UnknownHostException ex) {
-			return new ProbeResult(State.CRITICAL, probe + ": the host name is not known to registry-server", false);
+			return ProbeResult.ofFailedCall(probe + ": the host name is not known to registry-server");
 		}
 		catch (IOException ex) {
 			if (timedOut.get()) {
-				return new ProbeResult(State.CRITICAL, probe + ": no answer after " + timeout.toMillis() + " ms", true);
+				return ProbeResult.ofTimeout(probe + ": no answer after " + timeout.toMillis() + " ms");
 			}
-			return new ProbeResult(State.CRITICAL, probe + ": " + ex.getMessage(), false);
+			return ProbeResult.ofFailedCall(probe + ": " + ex.getMessage());
 		}
 	}
 
@@ -111,18 +111,18 @@ final class ProbeCalls {
 			socket = secure;
 		}
 		if (probe.path() == null) {
-			return new ProbeResult(State.PASSING, probe + ": connected", false);
+			return ProbeResult.of(State.PASSING, probe + ": connected");
 		}
 		socket.getOutputStream().write(buildRequest(probe).getBytes(StandardCharsets.ISO_8859_1));
 		socket.getOutputStream().flush();
 		InputStream response = socket.getInputStream();
 		Matcher status = STATUS.matcher(readLine(response));
 		if (!status.matches()) {
-			return new ProbeResult(State.CRITICAL, probe + ": the answer is not HTTP", false);
+			return ProbeResult.of(State.CRITICAL, probe + ": the answer is not HTTP");
 		}
 		drainResponse(plain, response);
 		int code = Integer.parseInt(status.group(1));
-		return new ProbeResult(toState(code), probe + ": " + code, false);
+		return ProbeResult.of(toState(code), probe + ": " + code);
 	}
 
 	private static State toState(int statusCode) {

@@ -96,6 +96,16 @@ record ImportProperties(@DefaultValue List<Registry> imports) {
 		}
 
 		/**
+		 * Returns the scope of the registration keys of a service's imported instances.
+		 */
+		String scopeOf(String service) {
+			if (isReserve()) {
+				return this.url + "#" + this.reserve + " " + service;
+			}
+			return this.url + " " + service;
+		}
+
+		/**
 		 * Starts a request to a path below {@code /api/v1}, with the bearer token if one
 		 * is set.
 		 */

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -182,21 +182,14 @@ final class ImportedRegistry implements AutoCloseable {
 	}
 
 	private Map<String, Set<RegistrationKey>> groupByService(Collection<RegistrationKey> keys) {
-		String prefix = scopeOf("");
+		String prefix = this.registry.scopeOf("");
 		return keys.stream()
 			.filter((key) -> key.scope().startsWith(prefix))
 			.collect(Collectors.groupingBy((key) -> key.scope().substring(prefix.length()), Collectors.toSet()));
 	}
 
-	private String scopeOf(String service) {
-		if (this.registry.isReserve()) {
-			return this.registry.url() + "#" + this.registry.reserve() + " " + service;
-		}
-		return this.registry.url() + " " + service;
-	}
-
 	private boolean isResponsibleFor(String service) {
-		return this.local.isResponsibleFor().test("import " + scopeOf(service));
+		return this.local.isResponsibleFor().test(this.registry, service);
 	}
 
 	private void renewIfDue(Set<String> services, Map<String, Set<RegistrationKey>> registered) {
@@ -336,7 +329,7 @@ final class ImportedRegistry implements AutoCloseable {
 
 	private Map<RegistrationKey, ClientRegistration> toRegistrations(String service,
 			Map<String, InstanceData> desired) {
-		String scope = scopeOf(service);
+		String scope = this.registry.scopeOf(service);
 		Map<RegistrationKey, ClientRegistration> all = new HashMap<>();
 		desired.forEach((id, data) -> {
 			RegistrationKey key = new RegistrationKey(RemoteRegistry.CLIENT, scope, id);
@@ -382,11 +375,11 @@ final class ImportedRegistry implements AutoCloseable {
 	 * @param registrations registers the imported instances
 	 * @param imported the keys of the instances that any replica has imported
 	 * @param reserves the store of the reserves
-	 * @param isResponsibleFor tests whether the task with a given name is assigned to
-	 * this replica
+	 * @param isResponsibleFor tests whether a service of an import is assigned to this
+	 * replica
 	 */
 	record LocalRegistry(Directory directory, Registrations registrations, Collection<RegistrationKey> imported,
-			ReserveStore reserves, Predicate<String> isResponsibleFor) {
+			ReserveStore reserves, BiPredicate<ImportProperties.Registry, String> isResponsibleFor) {
 
 	}
 

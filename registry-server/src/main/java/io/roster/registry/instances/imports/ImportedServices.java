@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
@@ -38,19 +37,15 @@ import org.springframework.stereotype.Component;
 @Component
 public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 
-	/**
-	 * The delay before obsolete reserves are deleted. During a rolling update, a replica
-	 * with the previous settings may still write them again.
-	 */
-	private static final Duration ROLLING_UPDATE = Duration.ofMinutes(2);
-
 	private static final int BATCH_SIZE = 1_000;
 
 	private final Map<String, RegistrationKey> imported = new ConcurrentHashMap<>();
 
 	private final List<ImportedRegistry> registries;
 
-	private final Set<String> centres;
+	private final List<Registry> settings;
+
+	private final ImportShares shares;
 
 	private final Directory directory;
 
@@ -87,13 +82,14 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 			.register(meters);
 		this.directory = directory;
 		this.store = new ReserveStore(coordination, System::nanoTime);
+		this.settings = properties.imports();
+		this.shares = new ImportShares(replicas, System::nanoTime);
 		ImportedRegistry.LocalRegistry local = new ImportedRegistry.LocalRegistry(directory, registrations,
-				this.imported.values(), this.store, replicas::isResponsibleFor);
+				this.imported.values(), this.store, this.shares::isResponsibleFor);
 		this.registries = properties.imports()
 			.stream()
 			.map((registry) -> new ImportedRegistry(registry, registry.createClient(bundles), local, BATCH_SIZE))
 			.toList();
-		this.centres = properties.imports().stream().map(Registry::reserve).collect(Collectors.toSet());
 		this.loaded = this.registries.isEmpty();
 		if (this.registries.isEmpty()) {
 			this.subscription = () -> {
@@ -135,15 +131,20 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void start() {
+		this.settings.forEach(this.shares::offer);
+		this.shares.refresh();
 		this.registries.forEach((registry) -> registry.start(this::isLoaded));
-		this.thread.runAfter(ROLLING_UPDATE, this::deleteFormerReserves);
+		this.thread.repeat(this::deleteFormerReserves, Duration.ofSeconds(1));
 		this.thread.repeat(this::publishChanges, Duration.ofSeconds(1));
 	}
 
 	private void deleteFormerReserves() {
-		if (!this.store.keepOnly(this.centres)) {
-			this.thread.runAfter(ROLLING_UPDATE, this::deleteFormerReserves);
-		}
+		this.shares.refresh();
+		this.store.deleteCentres((centre) -> !isOwnReserve(centre) && this.shares.isAbandoned(centre));
+	}
+
+	private boolean isOwnReserve(String centre) {
+		return this.settings.stream().anyMatch((registry) -> registry.reserve().equals(centre));
 	}
 
 	/**

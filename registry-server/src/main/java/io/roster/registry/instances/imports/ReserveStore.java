@@ -4,12 +4,12 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
@@ -231,17 +231,13 @@ final class ReserveStore implements AutoCloseable {
 	}
 
 	/**
-	 * Deletes the reserves of all data centres except the given ones, and blocks until
-	 * the deletions have ended.
-	 * @return whether the store is loaded and no other reserves remain
+	 * Deletes all reserves in the matching data centres, and blocks until the deletions
+	 * have ended.
 	 */
-	boolean keepOnly(Set<String> centres) {
-		for (Node node : nodes().toList()) {
-			if (!centres.contains(node.name())) {
-				write(node.name(), Map.of(serviceOf(node), Map.of()));
-			}
+	void deleteCentres(Predicate<String> filter) {
+		for (Node node : nodes().filter((each) -> filter.test(each.name())).toList()) {
+			write(node.name(), Map.of(serviceOf(node), Map.of()));
 		}
-		return isLoaded() && nodes().allMatch((node) -> centres.contains(node.name()));
 	}
 
 	@Override

@@ -69,7 +69,7 @@ class ImportedRegistryTests {
 		Registry west = new Registry(URI.create("http://" + this.line.connectString()), null, List.of("*"), "", "west");
 		this.registry = new ImportedRegistry(west, west.createClient(new DefaultSslBundleRegistry()),
 				new ImportedRegistry.LocalRegistry(this.replica.directory, this.replica.registrations,
-						this.imported.values(), this.store, (task) -> true),
+						this.imported.values(), this.store, (source, service) -> true),
 				BATCH);
 	}
 

@@ -125,6 +125,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 		}
 		this.summary.put("Services", checkServices(api, Api.entries(services, "services")));
 		Set<String> affectedServices = checkLosses(api, Api.entries(services, "services"), response.serverTime());
+		addFindings(WARNING, CheckReport.read(api).warnings(), "replicas cannot reach instances.");
 		ReserveReport reserves = ReserveReport.read(api);
 		if (!reserves.centres().isEmpty()) {
 			this.summary.put("Reserve", reserves.summary());

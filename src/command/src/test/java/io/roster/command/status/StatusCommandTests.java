@@ -63,6 +63,7 @@ class StatusCommandTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			textBlock = """
 					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'}]}
+					1 | roster-3:8760 cannot reach 10 instances | /checks | {'unreachable':[{'replica':'roster-3:8760','instances':10,'example':'10.0.0.7:80'}]}
 					1 | fill 83%. See | /ensemble/limits | {'near':['The names fill 83%.'],'unknown':[]}
 					1 | zk2 runs, but reports no role | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable','answers':true}]}
 					1 | zk2 runs alone | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'standalone'}]}

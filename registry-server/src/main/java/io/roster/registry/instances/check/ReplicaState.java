@@ -1,0 +1,46 @@
+package io.roster.registry.instances.check;
+
+import java.util.Objects;
+import java.util.Set;
+
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
+import tools.jackson.databind.json.JsonMapper;
+
+/**
+ * The data of a replica's znode.
+ *
+ * @param process the id of the process, which can have several znodes after a lost reply
+ * @param offers the work for which the replica has the settings
+ * @param checks the replica's part in the exchange of {@link SecondOpinions}
+ */
+record ReplicaState(String process, Set<String> offers, CheckReport checks) {
+
+	ReplicaState {
+		Objects.requireNonNull(process);
+		Objects.requireNonNull(offers);
+		Objects.requireNonNull(checks);
+	}
+
+	/**
+	 * Parses the data of a znode.
+	 * @return the state, or {@code null} if the data is invalid or empty. Replicas up to
+	 * 0.1.0-preview.8 leave it empty
+	 */
+	static @Nullable ReplicaState read(byte @Nullable [] data) {
+		if (data == null || data.length == 0) {
+			return null;
+		}
+		try {
+			return JsonMapper.shared().readValue(data, ReplicaState.class);
+		}
+		catch (JacksonException ex) {
+			return null;
+		}
+	}
+
+	byte[] toBytes() {
+		return JsonMapper.shared().writeValueAsBytes(this);
+	}
+
+}
