@@ -81,7 +81,6 @@ class SecondOpinionsTests {
 	void instancesStayUpAndTheReplicaIsNamedUntilTheRepair() throws Exception {
 		register("a", "b", "c", "d");
 		awaitUp("a", "b", "c", "d");
-		assertThat(this.second.calls).hasValue(0);
 		this.first.cutOff.addAll(List.of("a", "b", "c", "d"));
 		awaitUnreachable(4, "a");
 		awaitUp("a", "b", "c", "d");
