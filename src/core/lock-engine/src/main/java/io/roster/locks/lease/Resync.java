@@ -83,12 +83,7 @@ final class Resync {
 		if (created == null) {
 			return new Numbering(null, false, 0);
 		}
-		if (lock.isModified()) {
-			// The write may have happened during the reload. The count is then newer than
-			// the list of children, and may include a hidden node that the list lacks.
-			return new Numbering(null, false, created);
-		}
-		return new Numbering(created, true, created);
+		return new Numbering(created, lock.isComplete(), created);
 	}
 
 }

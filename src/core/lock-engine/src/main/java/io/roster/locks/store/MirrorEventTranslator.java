@@ -56,8 +56,7 @@ record MirrorEventTranslator(Mirror mirror) {
 	private List<StoreEvent.Znode> collectZnodes(Snapshot snapshot) {
 		List<StoreEvent.Znode> znodes = new ArrayList<>();
 		for (Node lock : snapshot.children(this.mirror.root())) {
-			znodes.add(new StoreEvent.Znode(lock.name(), null, lock.czxid(), countCreatedChildren(lock.stat()),
-					isModified(lock.stat()), lastChangeZxid(lock.stat(), snapshot.children(lock.path()))));
+			znodes.add(toLockZnode(lock, snapshot.children(lock.path())));
 		}
 		for (Node lock : snapshot.children(this.mirror.root())) {
 			for (Node node : snapshot.children(lock.path())) {
@@ -76,17 +75,25 @@ record MirrorEventTranslator(Mirror mirror) {
 		return stat != null && stat.getCversion() == 0 && snapshot.children(root.path()).isEmpty();
 	}
 
-	/**
-	 * Returns {@code null} if the stat is missing or does not match the nodes. The stat
-	 * was read before the nodes, so a node may have been created or deleted in between.
-	 */
-	private static @Nullable Long lastChangeZxid(@Nullable Stat stat, Collection<Node> nodes) {
-		if (stat == null || stat.getNumChildren() != nodes.size()) {
-			return null;
+	private static StoreEvent.Znode toLockZnode(Node lock, Collection<Node> nodes) {
+		Stat stat = lock.stat();
+		if (stat == null || !describes(stat, nodes)) {
+			return new StoreEvent.Znode(lock.name(), null, lock.czxid(), countCreatedChildren(stat), false, null);
 		}
-		boolean isCurrent = nodes.stream()
-			.allMatch((node) -> node.czxid() != Node.UNKNOWN && node.czxid() <= stat.getPzxid());
-		return isCurrent ? Math.max(stat.getPzxid(), stat.getMzxid()) : null;
+		return new StoreEvent.Znode(lock.name(), null, lock.czxid(), countCreatedChildren(stat), true,
+				Math.max(stat.getPzxid(), stat.getMzxid()));
+	}
+
+	/**
+	 * Returns whether the lock had exactly these children when its stat was read. The
+	 * stat, the names and the nodes are read at different times, and no event reports a
+	 * hidden node that comes in between. But each of these nodes existed at the time of
+	 * the stat, so an equal count leaves no room for another one. A hidden node that was
+	 * listed has no czxid, and may have been replaced since.
+	 */
+	private static boolean describes(Stat stat, Collection<Node> nodes) {
+		return stat.getNumChildren() == nodes.size()
+				&& nodes.stream().allMatch((node) -> node.czxid() != Node.UNKNOWN && node.czxid() <= stat.getPzxid());
 	}
 
 	/**
@@ -100,10 +107,6 @@ record MirrorEventTranslator(Mirror mirror) {
 		return Integer.toUnsignedLong(stat.getCversion() + stat.getNumChildren()) / 2;
 	}
 
-	private static boolean isModified(@Nullable Stat stat) {
-		return stat != null && stat.getMzxid() != stat.getCzxid();
-	}
-
 	private StoreEvent.@Nullable Znode toZnode(Node node) {
 		String path = node.path();
 		String root = this.mirror.root();
@@ -113,8 +116,8 @@ record MirrorEventTranslator(Mirror mirror) {
 		String relativePath = path.substring(root.length() + 1);
 		int slash = relativePath.indexOf('/');
 		if (slash < 0) {
-			return new StoreEvent.Znode(relativePath, null, node.czxid(), countCreatedChildren(node.stat()),
-					isModified(node.stat()), null);
+			return new StoreEvent.Znode(relativePath, null, node.czxid(), countCreatedChildren(node.stat()), false,
+					null);
 		}
 		String name = relativePath.substring(slash + 1);
 		if (name.indexOf('/') >= 0) {

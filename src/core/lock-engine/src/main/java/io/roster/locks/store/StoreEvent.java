@@ -82,12 +82,12 @@ public sealed interface StoreEvent {
 	 * @param czxid the transaction that created the znode, or -1 if it is not known yet
 	 * @param createdChildren the number of children ever created below a lock's znode, or
 	 * {@code null} if unknown
-	 * @param isModified whether the data of a lock's znode is known to have been written
-	 * after its creation
+	 * @param isComplete whether the event that reports a lock's znode has all nodes that
+	 * {@code createdChildren} counts and that still exist, and no others
 	 * @param changedAt the last transaction that changed a lock's znode or its queue, or
 	 * {@code null} if unknown
 	 */
-	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long createdChildren, boolean isModified,
+	record Znode(String lock, @Nullable String node, long czxid, @Nullable Long createdChildren, boolean isComplete,
 			@Nullable Long changedAt) {
 
 		/**

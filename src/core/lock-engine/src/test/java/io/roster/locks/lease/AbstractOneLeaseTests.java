@@ -154,7 +154,7 @@ abstract class AbstractOneLeaseTests {
 		List<StoreEvent.Znode> znodes = new ArrayList<>();
 		for (LockQueue queue : this.state.queues().locks().values()) {
 			znodes.add(new StoreEvent.Znode(queue.lock(), null, queue.czxid(),
-					(long) this.sequences.getOrDefault(queue.lock(), 0), false, null));
+					(long) this.sequences.getOrDefault(queue.lock(), 0), true, null));
 			if (!List.of(emptied).contains(queue.lock())) {
 				queue.line().values().forEach((node) -> znodes.add(znode(node)));
 			}
