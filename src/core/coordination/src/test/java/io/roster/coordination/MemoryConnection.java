@@ -84,7 +84,8 @@ public final class MemoryConnection {
 	 * @return the znodes, in step with all mirrors
 	 */
 	public Znodes znodes() {
-		return new OfSession(this.isConnected ? this.session : 0);
+		boolean isInSync = this.isConnected && this.mirrors.stream().noneMatch(MemoryMirror::isReading);
+		return new OfSession(isInSync ? this.session : 0);
 	}
 
 	/**
@@ -194,6 +195,35 @@ public final class MemoryConnection {
 		this.mirrors.forEach((mirror) -> mirror.read(this.ensemble));
 	}
 
+	/**
+	 * Connects again, with the same session. A mirror of names needs several requests to
+	 * read everything, as a real one does.
+	 */
+	public void reconnectAndReadInSteps() {
+		this.ensemble.reconnect(this);
+		this.isConnected = true;
+		for (MemoryMirror mirror : this.mirrors) {
+			if (mirror.options().data()) {
+				mirror.read(this.ensemble);
+			}
+			else {
+				mirror.readInSteps(this);
+			}
+		}
+	}
+
+	/**
+	 * Sends a request.
+	 * @param request is carried out, and returns what takes the answer
+	 * @param lost runs instead of the answer if the connection is lost
+	 */
+	void send(String name, List<?> on, Function<MemoryEnsemble, Runnable> request, Runnable lost) {
+		Sent sent = new Sent(name, on, request, lost);
+		this.unanswered.add(sent);
+		this.requests.add(sent);
+		passIfAllowed();
+	}
+
 	private static Reply lost() {
 		return Reply.failed(new KeeperException.ConnectionLossException());
 	}
@@ -255,13 +285,10 @@ public final class MemoryConnection {
 				reply.complete(lost.get());
 				return reply;
 			}
-			Sent sent = new Sent(name, on, (ensemble) -> {
+			MemoryConnection.this.send(name, on, (ensemble) -> {
 				T answer = request.apply(ensemble);
 				return () -> reply.complete(answer);
 			}, () -> reply.complete(lost.get()));
-			MemoryConnection.this.unanswered.add(sent);
-			MemoryConnection.this.requests.add(sent);
-			passIfAllowed();
 			return reply;
 		}
 

@@ -2,6 +2,7 @@ package io.roster.coordination;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -28,6 +29,8 @@ final class MemoryMirror implements Mirror {
 
 	private boolean isConnected;
 
+	private @Nullable MemoryRead reading;
+
 	MemoryMirror(String root, MirrorOptions options) {
 		this.root = root;
 		this.options = options;
@@ -40,8 +43,22 @@ final class MemoryMirror implements Mirror {
 			.map(ensemble::visible)
 			.filter(Objects::nonNull)
 			.forEach(nodes::add);
+		publish(ensemble.zxid(), nodes);
+	}
+
+	void readInSteps(MemoryConnection connection) {
+		this.reading = new MemoryRead(connection, this::publish);
+		this.reading.read(List.of(this.root));
+	}
+
+	boolean isReading() {
+		return this.reading != null;
+	}
+
+	private void publish(long zxid, Collection<Node> nodes) {
 		TreeSnapshot before = this.snapshot;
-		this.snapshot = TreeSnapshot.of(this.root, ensemble.zxid(), nodes);
+		this.snapshot = TreeSnapshot.of(this.root, zxid, nodes);
+		this.reading = null;
 		this.isConnected = true;
 		tell(new MirrorEvent.Synced(this.snapshot, this.snapshot.changesSince(before), false));
 	}
@@ -52,6 +69,10 @@ final class MemoryMirror implements Mirror {
 			return;
 		}
 		NodeChange seen = this.options.data() ? change : withoutData(change);
+		if (this.reading != null) {
+			this.reading.take(seen);
+			return;
+		}
 		this.snapshot = ((seen instanceof NodeChange.Deleted) ? this.snapshot.without(path)
 				: this.snapshot.with(seen.node()))
 			.withRevision(zxid);
@@ -67,6 +88,10 @@ final class MemoryMirror implements Mirror {
 	}
 
 	void disconnect() {
+		if (this.reading != null) {
+			this.reading = null;
+			return;
+		}
 		this.isConnected = false;
 		tell(new MirrorEvent.Disconnected(this.snapshot));
 	}

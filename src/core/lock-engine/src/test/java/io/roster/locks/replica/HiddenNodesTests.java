@@ -115,6 +115,44 @@ class HiddenNodesTests extends AbstractReplicasTests {
 		this.mutex.release();
 		UUID first = UUID.randomUUID();
 		this.b.held(this.lock, first);
+		reconnectUntilTheQueueIsListed();
+		CuratorTurn turn = new CuratorTurn(this.mutex);
+		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> nodes().size() == 2);
+		this.raw.setData().forPath("/locks/" + this.lock, LockConfig.NONE.bytes());
+		this.a.link.passRequests();
+		this.a.awaitAvailable();
+		this.b.release(this.lock, first);
+		turn.begun().get(30, TimeUnit.SECONDS);
+		assertThat(TestReplica.get(this.a.acquire(this.lock, UUID.randomUUID(), Duration.ZERO)))
+			.isInstanceOf(AcquireResult.Refused.class);
+		turn.end();
+	}
+
+	/**
+	 * The waiter's event arrives during the read, and so reveals no gap in the numbers.
+	 */
+	@Test
+	void aWaiterBehindAHiddenNodeWaitsIfBothComeWhileTheQueuesAreRead() throws Exception {
+		this.mutex.release();
+		UUID first = UUID.randomUUID();
+		this.b.held(this.lock, first);
+		reconnectUntilTheQueueIsListed();
+		this.b.release(this.lock, first);
+		assertThat(this.mutex.acquire(30, TimeUnit.SECONDS)).isTrue();
+		UUID waiter = UUID.randomUUID();
+		this.b.waiting(this.lock, waiter);
+		this.a.link.passRequests();
+		this.a.awaitAvailable();
+		assertThat(TestReplica.get(this.a.acquire(this.lock, waiter, Duration.ofMillis(1))))
+			.isInstanceOf(AcquireResult.Waiting.class);
+		this.mutex.release();
+		Results.held(TestReplica.get(this.a.acquire(this.lock, waiter, TestReplica.LONG)));
+	}
+
+	/**
+	 * Leaves replica a in its full read, with the read of the queue's nodes held back.
+	 */
+	private void reconnectUntilTheQueueIsListed() throws Exception {
 		this.a.link.refuse();
 		this.a.awaitUnavailable();
 		// The floor's znodes would be read in one request with the lock.
@@ -133,16 +171,6 @@ class HiddenNodesTests extends AbstractReplicasTests {
 			this.a.link.hold(type);
 		}
 		this.a.awaitRequest(Link.READ);
-		CuratorTurn turn = new CuratorTurn(this.mutex);
-		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> nodes().size() == 2);
-		this.raw.setData().forPath("/locks/" + this.lock, LockConfig.NONE.bytes());
-		this.a.link.passRequests();
-		this.a.awaitAvailable();
-		this.b.release(this.lock, first);
-		turn.begun().get(30, TimeUnit.SECONDS);
-		assertThat(TestReplica.get(this.a.acquire(this.lock, UUID.randomUUID(), Duration.ZERO)))
-			.isInstanceOf(AcquireResult.Refused.class);
-		turn.end();
 	}
 
 	@Test

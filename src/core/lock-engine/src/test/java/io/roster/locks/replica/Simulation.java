@@ -76,6 +76,12 @@ final class Simulation {
 	/** In so many steps, one more replica starts and raises the floor. */
 	private static final int RAISES = 40;
 
+	/** In so many steps of a flapping history, the first replica reconnects. */
+	private static final int FLAPS = 120;
+
+	/** So many times slower is a replica of a flapping history while it catches up. */
+	private static final int CATCHING_UP = 8;
+
 	/** A read-write lock. */
 	private static final String SHARED = "d";
 
@@ -126,6 +132,12 @@ final class Simulation {
 	/** Every third history without a fault has a floor, which often rises. */
 	private final boolean hasFloor;
 
+	/**
+	 * In every sixth history without a fault, connections often break, and clients share
+	 * one lock with the stranger. Its queue changes while replicas read it.
+	 */
+	private final boolean isFlapping;
+
 	/** The calls that their replicas have not got yet. They may overtake each other. */
 	private final List<Letter> underway = new ArrayList<>();
 
@@ -152,6 +164,7 @@ final class Simulation {
 		this.hasOldTokens = seed % 5 == 0;
 		this.isUndeclared = seed % 7 == 0;
 		this.hasFloor = fault == Fault.NONE && seed % 3 == 0;
+		this.isFlapping = fault == Fault.NONE && !this.isBusy && seed % 3 == 1;
 		this.start = this.random.nextLong();
 		this.now = this.start;
 	}
@@ -184,10 +197,11 @@ final class Simulation {
 		for (int i = 0; i < 3; i++) {
 			this.replicas.add(new Node(i));
 		}
-		for (int i = 0; i < (this.isBusy ? 3 : 5); i++) {
+		for (int i = 0; i < clientCount(); i++) {
 			this.clients.add(new Client());
 		}
-		for (int step = 0; step < STEPS; step++) {
+		int steps = this.isFlapping ? 3 * STEPS : STEPS;
+		for (int step = 0; step < steps; step++) {
 			step();
 		}
 		settle();
@@ -197,6 +211,14 @@ final class Simulation {
 			assertThat(this.ensemble.names("/locks/" + lock)).as(lock).isEmpty();
 		}
 		return this.grants;
+	}
+
+	/** A hidden node can only be overtaken while the queue in front of it is short. */
+	private int clientCount() {
+		if (this.isFlapping) {
+			return 2;
+		}
+		return this.isBusy ? 3 : 5;
 	}
 
 	private void declareShared() {
@@ -244,9 +266,27 @@ final class Simulation {
 		if (this.isBusy && this.random.nextInt(STRANGE) == 0) {
 			this.stranger.act();
 		}
+		if (this.isFlapping) {
+			flap();
+		}
 		if (this.hasFloor && this.random.nextInt(RAISES) == 0) {
 			raiseFloor();
 		}
+	}
+
+	/** The stranger takes the lock while the first replica catches up, and keeps it. */
+	private void flap() {
+		Node first = this.replicas.get(0);
+		if (!first.replica.isInSync()) {
+			if (this.random.nextInt(2 * FLAPS) == 0) {
+				this.stranger.enter();
+			}
+		}
+		else if (this.random.nextInt(FLAPS) == 0) {
+			this.stranger.leave();
+			first.breakConnection();
+		}
+		this.replicas.forEach(Node::mend);
 	}
 
 	/** Nobody wants anything any more, and what is left expires. */
@@ -391,13 +431,21 @@ final class Simulation {
 			if (Simulation.this.isImpatient && Simulation.this.random.nextInt(TRIES) == 0) {
 				mend();
 			}
-			if (Simulation.this.random.nextInt(10) < this.pace) {
+			if (takesATurn()) {
 				passRequest();
 				if (Simulation.this.fault == Fault.LOST_EVENTS && Simulation.this.random.nextInt(20) == 0) {
 					this.connection.loseAnswer();
 				}
 				this.connection.passAnswer();
 			}
+		}
+
+		private boolean takesATurn() {
+			if (!Simulation.this.isFlapping) {
+				return Simulation.this.random.nextInt(10) < this.pace;
+			}
+			boolean isCatchingUp = this.number == 0 && !this.replica.isInSync();
+			return !isCatchingUp || Simulation.this.random.nextInt(CATCHING_UP) == 0;
 		}
 
 		private void passRequest() {
@@ -421,12 +469,20 @@ final class Simulation {
 				this.connection.disconnect();
 			}
 			else {
-				this.connection.reconnect(false);
+				mend();
 			}
 		}
 
 		void mend() {
-			if (!this.connection.isConnected()) {
+			if (this.connection.isConnected()) {
+				return;
+			}
+			if (Simulation.this.fault == Fault.NONE) {
+				this.connection.reconnectAndReadInSteps();
+			}
+			else {
+				// The seeds that find the planted faults depend on the number of
+				// requests.
 				this.connection.reconnect(false);
 			}
 		}
@@ -514,8 +570,7 @@ final class Simulation {
 			this.sent = now();
 			switch (this.state) {
 				case IDLE -> {
-					this.locks = Simulation.this.isBusy ? List.of(busyLock())
-							: WANTED.get(Simulation.this.random.nextInt(WANTED.size()));
+					this.locks = chooseLocks();
 					this.mode = (this.locks.contains(SHARED) && Simulation.this.random.nextInt(3) > 0) ? Mode.SHARED
 							: Mode.EXCLUSIVE;
 					this.lease = new UUID(Simulation.this.random.nextLong(), 1);
@@ -525,7 +580,8 @@ final class Simulation {
 				}
 				case ACQUIRING -> acquire();
 				case HOLDING -> {
-					if (!Simulation.this.isBusy && Simulation.this.random.nextInt(4) > 0) {
+					boolean keepsLocks = !Simulation.this.isBusy && !Simulation.this.isFlapping;
+					if (keepsLocks && Simulation.this.random.nextInt(4) > 0) {
 						renew();
 					}
 					else if (Simulation.this.isBusy && Simulation.this.random.nextInt(4) == 0) {
@@ -537,6 +593,16 @@ final class Simulation {
 				}
 				case LEAVING -> release();
 			}
+		}
+
+		private List<String> chooseLocks() {
+			if (Simulation.this.isBusy) {
+				return List.of(busyLock());
+			}
+			if (Simulation.this.isFlapping) {
+				return List.of("a");
+			}
+			return WANTED.get(Simulation.this.random.nextInt(WANTED.size()));
 		}
 
 		void leave() {
@@ -558,9 +624,19 @@ final class Simulation {
 		}
 
 		private void acquire(Duration wait) {
-			this.call = any().send(new PendingRequest.Acquire(new AcquireRequest(this.locks, this.lease, "client",
-					this.mode, TTL, wait, Map.of(), null, OnDeadlock.WAIT, null)), this.lease);
+			this.call = replicaForAcquire().send(new PendingRequest.Acquire(new AcquireRequest(this.locks, this.lease,
+					"client", this.mode, TTL, wait, Map.of(), null, OnDeadlock.WAIT, null)), this.lease);
 			this.acquires.add(this.call);
+		}
+
+		/** In a flapping history, a waiter moves to the replica that has caught up. */
+		private Node replicaForAcquire() {
+			Node first = Simulation.this.replicas.get(0);
+			boolean isRepeated = !this.acquires.isEmpty();
+			if (Simulation.this.isFlapping && isRepeated && first.replica.isInSync()) {
+				return first;
+			}
+			return any();
 		}
 
 		private void renew() {
@@ -682,6 +758,15 @@ final class Simulation {
 
 		void act() {
 			if (this.node == null) {
+				enter();
+			}
+			else if (holds()) {
+				leave();
+			}
+		}
+
+		void enter() {
+			if (this.node == null) {
 				Simulation.this.znodes.ensure(QUEUE, ZnodeGrant.SHARED);
 				this.node = Simulation.this.znodes
 					.create(QUEUE + "/" + PREFIX, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT_SEQUENTIAL)
@@ -689,9 +774,6 @@ final class Simulation {
 					.node()
 					.path();
 				note("a stranger creates %s", this.node);
-			}
-			else if (holds()) {
-				leave();
 			}
 		}
 
