@@ -159,8 +159,15 @@ public final class Coordination implements AutoCloseable {
 	 */
 	static CuratorFramework buildClient(String connectString, Duration sessionTimeout, ZnodeAccess access,
 			@Nullable ClientTls tls) {
-		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
-			.connectString(connectString)
+		return buildClient(CuratorFrameworkFactory.builder(), connectString, sessionTimeout, access, tls);
+	}
+
+	/**
+	 * Builds such a client from a builder that has further settings.
+	 */
+	static CuratorFramework buildClient(CuratorFrameworkFactory.Builder builder, String connectString,
+			Duration sessionTimeout, ZnodeAccess access, @Nullable ClientTls tls) {
+		builder.connectString(connectString)
 			.sessionTimeoutMs(Math.toIntExact(sessionTimeout.toMillis()))
 			.connectionTimeoutMs(Math.toIntExact(sessionTimeout.toMillis()))
 			.retryPolicy(new BoundedExponentialBackoffRetry(100, 2_000, 10))

@@ -1,5 +1,6 @@
 package io.roster.coordination;
 
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -64,23 +65,22 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	}
 
 	/**
-	 * Returns the approximate serialized size of the names in bytes: one byte per
-	 * character and four per name, without the overhead of the response.
+	 * Returns the serialized size of the names in bytes, without the overhead of the
+	 * response.
 	 */
 	static int sizeOfNames(List<String> names) {
-		return names.stream().mapToInt((name) -> name.length() + 4).sum();
+		return names.stream().mapToInt((name) -> name.getBytes(StandardCharsets.UTF_8).length + Integer.BYTES).sum();
 	}
 
 	/**
-	 * Clears the suspects, measured sizes and oversized listings after a complete read.
-	 * From then on, large nodes are recognized by their stat.
+	 * Clears the suspects and measured sizes after a complete read. From then on, large
+	 * nodes are recognized by their stat.
 	 */
 	void clearSuspects() {
 		this.nodes.suspects.clear();
 		this.nodes.measured.clear();
 		this.nodes.overflows = 0;
 		this.lists.suspects.clear();
-		this.lists.tooLong.clear();
 	}
 
 	/**
@@ -91,11 +91,6 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	static final class Batcher {
 
 		private final Set<String> suspects = new HashSet<>();
-
-		/**
-		 * The number of children at which a listing was too large, by path.
-		 */
-		private final Map<String, Integer> tooLong = new HashMap<>();
 
 		/**
 		 * The checked response sizes in bytes, by path. They outlast a lost connection,
@@ -180,23 +175,6 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 
 		boolean isSuspect(String path) {
 			return this.suspects.contains(path);
-		}
-
-		/**
-		 * Records that listing this path alone, with the given number of children, broke
-		 * the connection.
-		 */
-		void markTooLong(String path, int children) {
-			this.tooLong.put(path, children);
-		}
-
-		/**
-		 * Returns whether listing the path has broken the connection before, and the
-		 * number of children has dropped by less than a tenth since.
-		 */
-		boolean isTooLong(String path, int children) {
-			Integer known = this.tooLong.get(path);
-			return known != null && children > known - known / 10;
 		}
 
 		/**

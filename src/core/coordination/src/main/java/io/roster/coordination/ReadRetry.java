@@ -45,6 +45,8 @@ final class ReadRetry {
 
 	private boolean missingLogged;
 
+	private boolean longListLogged;
+
 	private int failures;
 
 	private int pauses;
@@ -81,6 +83,7 @@ final class ReadRetry {
 	void recordSuccess() {
 		this.failures = 0;
 		this.pauses = 0;
+		this.longListLogged = false;
 		this.dueAt = this.ticker.getAsLong();
 		if (this.refusal != null) {
 			logger.info("{} may be read now", this.root);
@@ -154,14 +157,29 @@ final class ReadRetry {
 
 	/**
 	 * Delays the next attempt because a node has too many children to list. Logs an error
-	 * only if this is the first delay, for any cause, since the last success. Without
-	 * intervention, the next attempt would fail as well.
+	 * once until the next success. Without intervention, the next attempt would fail as
+	 * well.
 	 */
 	void recordTooManyChildren(String path, int children, int maxAnswerBytes) {
-		if (backOff(MAX_DOUBLINGS)) {
+		backOff(MAX_DOUBLINGS);
+		if (!this.longListLogged) {
+			this.longListLogged = true;
 			logger.error("The {} children of {} cannot be listed: the answer seems to be larger than this client's "
 					+ "jute.maxbuffer of {} bytes. Raise the system property jute.maxbuffer here and on the servers, "
 					+ "or keep fewer nodes there. Going on when there are fewer", children, path, maxAnswerBytes);
+		}
+	}
+
+	/**
+	 * Delays the next attempt because the connection of a {@link ListMeasurement} broke,
+	 * too. Logs a warning only if this is the first delay since the last success.
+	 */
+	void recordLostMeasurement(String path, int children) {
+		if (backOff(MAX_DOUBLINGS)) {
+			logger.warn(
+					"The connection broke three times while the {} children of {} were being listed. Trying again. "
+							+ "If the network is sound, the list is many times larger than jute.maxbuffer",
+					children, path);
 		}
 	}
 

@@ -60,6 +60,8 @@ final class SubtreeMirror implements Mirror {
 
 	private final ReadBatches batches = new ReadBatches();
 
+	private final LongLists longLists;
+
 	private final ReadRetry retry;
 
 	private final CompletableFuture<Snapshot> firstSnapshot = new CompletableFuture<>();
@@ -102,6 +104,7 @@ final class SubtreeMirror implements Mirror {
 		this.ticker = coordinationOptions.ticker();
 		this.heartbeatNanos = coordinationOptions.heartbeat().toNanos();
 		this.publicationDelays = new PublicationDelays(this.ticker);
+		this.longLists = new LongLists(this.ticker);
 		this.retry = new ReadRetry(root, coordination.access(), this.ticker);
 		this.snapshot = TreeSnapshot.unread(root);
 		this.lastContactNanos = this.ticker.getAsLong();
@@ -343,6 +346,10 @@ final class SubtreeMirror implements Mirror {
 
 	ReadBatches batches() {
 		return this.batches;
+	}
+
+	LongLists longLists() {
+		return this.longLists;
 	}
 
 	ReadRetry retry() {
