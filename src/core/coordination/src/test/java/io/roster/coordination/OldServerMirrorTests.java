@@ -19,6 +19,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -118,8 +119,81 @@ class OldServerMirrorTests {
 		assertThat(states).allSatisfy((state) -> assertThat(revisions.add(state.revision())).isTrue());
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "true, false", "false, false", "true, true", "false, true" })
+	void deletingTheNewestNodeDuringAFullReadIsNoLossOfData(boolean data, boolean deletesRoot) throws Exception {
+		writer.create().creatingParentsIfNeeded().forPath("/old/tree/newest");
+		writer.setData().forPath("/old/tree/newest", Expect.bytes("2"));
+		Mirror mirror = follow("/old/tree", new MirrorOptions(data, false));
+		long revision = mirror.snapshot().revision();
+		this.handles.hold("getData /old/tree/newest");
+		this.handles.requests().clear();
+		readAgain(mirror);
+		Expect.soon(() -> assertThat(this.handles.requests()).contains("getData /old/tree/newest"));
+		writer.delete().deletingChildrenIfNeeded().forPath(deletesRoot ? "/old/tree" : "/old/tree/newest");
+		this.handles.releaseReads();
+		MirrorEvent.Synced synced = awaitSynced();
+		assertThat(synced.rebuilt()).isFalse();
+		assertThat(synced.snapshot().revision()).isGreaterThan(revision);
+	}
+
+	/**
+	 * The events of the last round are deferred, and with them the zxids of its reads.
+	 */
+	@Test
+	void aRootThatComesBackDuringAFullReadIsNoLossOfData() throws Exception {
+		writer.create().creatingParentsIfNeeded().forPath("/old/tree/newest");
+		writer.setData().forPath("/old/tree/newest", Expect.bytes("2"));
+		Mirror mirror = follow("/old/tree", MirrorOptions.withData());
+		this.handles.hold("getData ");
+		this.handles.requests().clear();
+		readAgain(mirror);
+		Expect.soon(() -> assertThat(this.handles.requests()).contains("getData /old/tree"));
+		this.handles.releaseFirstRead();
+		Expect.soon(() -> assertThat(this.handles.requests()).contains("getData /old/tree/newest"));
+		writer.delete().deletingChildrenIfNeeded().forPath("/old/tree");
+		writer.create().forPath("/old/tree");
+		this.handles.requests().clear();
+		this.handles.releaseFirstRead();
+		Expect.soon(() -> assertThat(this.handles.requests()).contains("getData /old/tree"));
+		writer.create().forPath("/old/tree/deferred");
+		this.handles.releaseReads();
+		assertThat(awaitSynced().rebuilt()).isFalse();
+		Expect.names(mirror, "deferred");
+	}
+
+	@Test
+	void aDeletionDuringAFullReadDoesNotHideALossOfData() throws Exception {
+		writer.create().creatingParentsIfNeeded().forPath("/old/tree/newest");
+		SubtreeMirror mirror = (SubtreeMirror) follow("/old/tree", MirrorOptions.withData());
+		this.handles.hold("getData /old/tree/newest");
+		this.handles.requests().clear();
+		// The mirror has seen transactions that the ensemble no longer has.
+		mirror.runIfCurrent(Objects.requireNonNull(mirror.watch()), () -> mirror.recordZxid(mirror.newestZxid() + 100));
+		readAgain(mirror);
+		Expect.soon(() -> assertThat(this.handles.requests()).contains("getData /old/tree/newest"));
+		writer.delete().forPath("/old/tree/newest");
+		this.handles.releaseReads();
+		assertThat(awaitSynced().rebuilt()).isTrue();
+	}
+
+	private static void readAgain(Mirror mirror) {
+		SubtreeMirror subtree = (SubtreeMirror) mirror;
+		SubtreeWatch watch = Objects.requireNonNull(subtree.watch());
+		subtree.runIfCurrent(watch, () -> subtree.restart(watch, "a test asks for it"));
+	}
+
+	private MirrorEvent.Synced awaitSynced() {
+		Expect.soon(() -> assertThat(this.recorder.all(MirrorEvent.Synced.class)).isNotEmpty());
+		return this.recorder.all(MirrorEvent.Synced.class).get(0);
+	}
+
 	private Mirror follow(MirrorOptions options) throws Exception {
-		Mirror mirror = Expect.loaded(this.coordination.mirror("/old", options));
+		return follow("/old", options);
+	}
+
+	private Mirror follow(String root, MirrorOptions options) throws Exception {
+		Mirror mirror = Expect.loaded(this.coordination.mirror(root, options));
 		mirror.subscribe(this.recorder);
 		Expect.soon(() -> assertThat(this.recorder.events()).hasSize(1));
 		this.recorder.clear();
