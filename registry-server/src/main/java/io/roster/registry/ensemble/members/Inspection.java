@@ -10,6 +10,7 @@ import java.util.Map;
 
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.roster.coordination.Coordination;
 import io.roster.ensemble.status.DataComparison;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
@@ -29,7 +30,7 @@ class Inspection {
 
 	static final Duration INTERVAL = Duration.ofSeconds(10);
 
-	private final DataComparison comparison = new DataComparison(System::nanoTime);
+	private final DataComparison comparison;
 
 	private final CertificateSurvey certificateSurvey;
 
@@ -37,7 +38,8 @@ class Inspection {
 
 	private volatile boolean dataDiffers;
 
-	Inspection(Environment environment, SslBundles bundles, MeterRegistry meters) {
+	Inspection(Environment environment, SslBundles bundles, MeterRegistry meters, Coordination coordination) {
+		this.comparison = new DataComparison(System::nanoTime, new EmptyWrites(coordination)::send);
 		this.certificateSurvey = new CertificateSurvey(environment, bundles);
 		Gauge.builder("roster.ensemble.diverged", () -> this.dataDiffers ? 1 : 0)
 			.description("1 while the data of the members differs")

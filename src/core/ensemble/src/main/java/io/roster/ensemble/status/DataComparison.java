@@ -2,15 +2,20 @@ package io.roster.ensemble.status;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import javax.net.ssl.SSLContext;
 
@@ -19,13 +24,26 @@ import org.jspecify.annotations.Nullable;
 /**
  * Compares the data of the members by the command {@code hash}, which lists a checksum of
  * all znodes at every 128th zxid.
+ * <p>
+ * Different checksums are only a suspicion. A snapshot contains some of the writes that
+ * happened while it was taken, and a member that applies these writes again records
+ * checksums of a state that never existed. A difference therefore counts only if it also
+ * shows in new checksums. This class is not thread-safe.
  */
 public final class DataComparison {
 
 	private static final Pattern CHECKSUM = Pattern.compile("(?m)^([0-9a-f]{1,15}): *(-?\\d+)\\R");
 
-	/** A single checksum can come from replaying the log over a fuzzy snapshot. */
 	private static final int COMPARED_CHECKSUMS = 2;
+
+	/** ZooKeeper's {@code DataTree.DIGEST_LOG_INTERVAL}. */
+	private static final int WRITES_PER_CHECKSUM = 128;
+
+	/** Has a reserve for members that have not applied the last writes yet. */
+	private static final int CONFIRMING_WRITES = (COMPARED_CHECKSUMS + 1) * WRITES_PER_CHECKSUM;
+
+	/** A difference can end with a single write, which causes no checksum. */
+	private static final Duration CONFIRMATION_INTERVAL = Duration.ofMinutes(2);
 
 	/** Keeps refused commands from filling a member's log. */
 	private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofHours(1);
@@ -34,19 +52,27 @@ public final class DataComparison {
 
 	private final LongSupplier ticker;
 
+	private final IntConsumer emptyWrites;
+
+	private @Nullable Long confirmedAt;
+
 	/**
 	 * Creates a comparison.
 	 * @param ticker the source of elapsed time, in nanoseconds
+	 * @param emptyWrites sends the given number of transactions that change no znode, and
+	 * blocks until they have succeeded, failed or timed out
 	 */
-	public DataComparison(LongSupplier ticker) {
+	public DataComparison(LongSupplier ticker, IntConsumer emptyWrites) {
 		this.ticker = ticker;
+		this.emptyWrites = emptyWrites;
 	}
 
 	/**
 	 * Queries the serving members, and blocks until they have answered. Compares only
-	 * members of the same version, because the answer does not name its algorithm.
+	 * members of the same version, because the answer does not name its algorithm. If the
+	 * checksums differ, also blocks for the writes that cause new ones.
 	 * @param status the current status of the members
-	 * @param timeout the maximum time to wait
+	 * @param timeout the maximum time to wait for each round of queries
 	 * @param tls the TLS context, or {@code null} without TLS
 	 * @return whether two members are known to differ; missing answers do not count
 	 */
@@ -58,10 +84,50 @@ public final class DataComparison {
 		// A member that restarts may allow the command afterwards.
 		this.refusedAt.keySet().retainAll(serving.stream().map(MemberStatus::address).toList());
 		this.refusedAt.values().removeIf((time) -> this.ticker.getAsLong() - time > PAUSE_AFTER_REFUSAL.toNanos());
-		long deadline = System.nanoTime() + timeout.toNanos();
-		List<Checksums> all = EnsembleSurvey.queryAll(serving, deadline, (member) -> query(member, deadline, tls),
-				(member, problem) -> Checksums.NONE);
+		Map<MemberStatus, Checksums> recorded = queryAll(serving, timeout, tls);
+		if (!anyDiffer(recorded.values())) {
+			this.confirmedAt = null;
+		}
+		else if (needsConfirmation()) {
+			confirm(recorded, timeout, tls);
+		}
+		return this.confirmedAt != null;
+	}
+
+	private boolean needsConfirmation() {
+		return this.confirmedAt == null || this.ticker.getAsLong() - this.confirmedAt > CONFIRMATION_INTERVAL.toNanos();
+	}
+
+	/**
+	 * A member that has listed checksums has finished its snapshot, so later checksums
+	 * describe its real data. Without such checksums, the last result stays.
+	 */
+	private void confirm(Map<MemberStatus, Checksums> recorded, Duration timeout, @Nullable Supplier<SSLContext> tls) {
+		long newestZxid = recorded.values().stream().mapToLong(Checksums::newestZxid).max().orElseThrow();
+		this.emptyWrites.accept(CONFIRMING_WRITES);
+		Collection<Checksums> current = queryAll(List.copyOf(recorded.keySet()), timeout, tls).values();
+		if (anyDiffer(current.stream().map((checksums) -> checksums.after(newestZxid)).toList())) {
+			this.confirmedAt = this.ticker.getAsLong();
+		}
+		else if (!anyDiffer(current)) {
+			this.confirmedAt = null;
+		}
+	}
+
+	private static boolean anyDiffer(Collection<Checksums> all) {
 		return all.stream().anyMatch((checksums) -> all.stream().anyMatch(checksums::differFrom));
+	}
+
+	/** Leaves out the members that list no checksums. */
+	private Map<MemberStatus, Checksums> queryAll(List<MemberStatus> members, Duration timeout,
+			@Nullable Supplier<SSLContext> tls) {
+		long deadline = System.nanoTime() + timeout.toNanos();
+		return EnsembleSurvey
+			.queryAll(members, deadline, (member) -> Map.entry(member, query(member, deadline, tls)),
+					(member, problem) -> Map.entry(member, Checksums.NONE))
+			.stream()
+			.filter((answer) -> !answer.getValue().byZxid().isEmpty())
+			.collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue));
 	}
 
 	private Checksums query(MemberStatus member, long deadline, @Nullable Supplier<SSLContext> tls) {
@@ -91,6 +157,14 @@ public final class DataComparison {
 				.results()
 				.forEach((line) -> byZxid.put(Long.parseLong(line.group(1), 16), line.group(2)));
 			return new Checksums(version, byZxid);
+		}
+
+		long newestZxid() {
+			return Collections.max(this.byZxid.keySet());
+		}
+
+		Checksums after(long zxid) {
+			return new Checksums(this.version, new TreeMap<>(this.byZxid).tailMap(zxid, false));
 		}
 
 		boolean differFrom(Checksums other) {

@@ -2,33 +2,90 @@ package io.roster.ensemble.status;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.DamagedData;
+import io.roster.ensemble.FuzzySnapshot;
 import io.roster.ensemble.LocalEnsemble;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 import static org.awaitility.Awaitility.await;
 
 class DataComparisonTests {
 
+	private static final Duration BOUND = Duration.ofSeconds(30);
+
+	private long now;
+
+	private int confirmations;
+
 	@Test
 	@Tag("slow")
 	void aReplacedMemberAgreesAndADamagedMemberDiffers(@TempDir Path folder) throws Exception {
-		Duration bound = Duration.ofSeconds(30);
-		DataComparison comparison = new DataComparison(System::nanoTime);
 		try (LocalEnsemble ensemble = LocalEnsemble.start(3, folder, LocalEnsemble.FAST)) {
+			DataComparison comparison = comparison(ensemble);
 			int id = ensemble.followerIds().get(0);
 			DamagedData.writeChecksums(ensemble.connectString());
 			ensemble.stop(id);
 			ensemble.start(id, true);
 			DamagedData.writeChecksums(ensemble.connectString(id));
-			assertThat(comparison.differs(ensemble.status(), bound, null)).isFalse();
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
+			assertThat(this.confirmations).isZero();
 			DamagedData.cause(ensemble, folder);
-			await().atMost(bound).until(() -> comparison.differs(ensemble.status(), bound, null));
+			await().atMost(BOUND).until(() -> comparison.differs(ensemble.status(), BOUND, null));
+			int confirmed = this.confirmations;
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isTrue();
+			assertThat(this.confirmations).isEqualTo(confirmed);
+
+			try (ZooKeeper client = Clients.connect(ensemble.connectString())) {
+				client.delete("/damaged", -1);
+			}
+			this.now += Duration.ofMinutes(3).toNanos();
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
 		}
+	}
+
+	@Test
+	void theChecksumsAfterAFuzzySnapshotAreNoDifference(@TempDir Path folder) throws Exception {
+		FuzzySnapshot.store(folder);
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3, folder, LocalEnsemble.FAST)) {
+			await().atMost(BOUND).until(() -> ensemble.status().members().stream().allMatch(MemberStatus::isServing));
+			DataComparison withoutWrites = new DataComparison(() -> this.now, (count) -> this.confirmations++);
+			assertThat(withoutWrites.differs(ensemble.status(), BOUND, null)).isFalse();
+			assertThat(this.confirmations).isEqualTo(1);
+
+			DataComparison comparison = comparison(ensemble);
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
+			assertThat(this.confirmations).isEqualTo(2);
+		}
+	}
+
+	private DataComparison comparison(LocalEnsemble ensemble) {
+		return new DataComparison(() -> this.now, (count) -> {
+			this.confirmations++;
+			assertThatNoException().isThrownBy(() -> writeNothing(ensemble, count));
+		});
+	}
+
+	/** Returns when all members have applied the writes. */
+	private static void writeNothing(LocalEnsemble ensemble, int count) throws Exception {
+		try (ZooKeeper client = Clients.connect(ensemble.connectString())) {
+			for (int i = 0; i < count; i++) {
+				client.multi(List.of(Op.check("/", -1)), (code, path, context, results) -> {
+				}, null);
+			}
+			client.multi(List.of(Op.check("/", -1)));
+		}
+		await().atMost(BOUND)
+			.until(() -> ensemble.status().members().stream().map(MemberStatus::zxid).distinct().count() == 1);
 	}
 
 	@Test
