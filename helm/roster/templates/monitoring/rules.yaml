@@ -142,7 +142,7 @@ spec:
           "severity" "warning"
           "for" "5m"
           "expr" (printf "max(roster_certificates_expiring{%s}) > 0" $registry)
-          "summary" "The certificate of a member or a server expires soon, or has expired."
+          "summary" "The certificate of a member, of a server or of its issuer expires soon, or has expired."
           "description" "The command roster status names the certificate and its date.") }}
         {{- if include "roster.tls" (dict "root" $ "atLeast" "offered") }}
         {{- include "roster.alert" (dict

@@ -4,6 +4,7 @@ import java.net.URI;
 import java.security.KeyStore;
 import java.security.KeyStoreException;
 import java.security.cert.X509Certificate;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -11,8 +12,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import javax.net.ssl.KeyManager;
+import javax.net.ssl.TrustManager;
+import javax.net.ssl.X509TrustManager;
 
 import io.roster.ensemble.status.CertificateProbe;
 import io.roster.ensemble.status.MemberAddress;
@@ -20,11 +24,13 @@ import io.roster.ensemble.status.MemberAddress;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundle;
 import org.springframework.boot.ssl.SslBundles;
+import org.springframework.boot.ssl.SslStoreBundle;
 import org.springframework.boot.web.server.Ssl;
 import org.springframework.core.env.Environment;
 
 /**
- * Collects the certificates that the members, this server and the lock service present.
+ * Collects the certificates that the members, this server and the lock service present,
+ * with their issuers.
  */
 record CertificateSurvey(Environment environment, SslBundles bundles) {
 
@@ -38,40 +44,72 @@ record CertificateSurvey(Environment environment, SslBundles bundles) {
 	 */
 	List<PresentedCertificate> query(Map<MemberAddress, String> members) {
 		Map<X509Certificate, String> places = new LinkedHashMap<>();
-		String bundleName = this.environment.getProperty(ZOOKEEPER_BUNDLE, "");
-		if (!bundleName.isBlank()) {
-			SslBundle bundle = this.bundles.getBundle(bundleName);
+		findBundle(ZOOKEEPER_BUNDLE).ifPresent((bundle) -> {
 			KeyManager[] keys = bundle.getManagers().getKeyManagers();
-			members.forEach((address, name) -> CertificateProbe.read(address, keys, "srvr")
-				.ifPresent((certificate) -> places.putIfAbsent(certificate, name)));
-			clientCertificate(bundle).ifPresent((certificate) -> places.putIfAbsent(certificate, ZOOKEEPER_BUNDLE));
-		}
-		ownHttpsAddress().flatMap((address) -> CertificateProbe.read(address, null, ""))
-			.ifPresent((certificate) -> places.putIfAbsent(certificate, "server.ssl"));
-		lockServiceHttpsAddress().ifPresent((address) -> CertificateProbe.read(address, null, "")
-			.ifPresent((certificate) -> places.putIfAbsent(certificate, address.toString())));
+			List<X509Certificate> trusted = trustedBy(bundle);
+			members
+				.forEach((address, name) -> add(places, name, CertificateProbe.read(address, keys, "srvr"), trusted));
+			add(places, ZOOKEEPER_BUNDLE, clientChain(bundle), trusted);
+		});
+		ownHttpsAddress().ifPresent(
+				(address) -> add(places, "server.ssl", CertificateProbe.read(address, null, ""), trustedForHttps()));
+		lockServiceHttpsAddress().ifPresent((address) -> add(places, address.toString(),
+				CertificateProbe.read(address, null, ""), trustedForHttps()));
 		return places.entrySet()
 			.stream()
 			.map((entry) -> PresentedCertificate.of(entry.getKey(), entry.getValue()))
 			.toList();
 	}
 
+	private static void add(Map<X509Certificate, String> places, String place, List<X509Certificate> chain,
+			List<X509Certificate> trusted) {
+		for (X509Certificate certificate : new CertificateChain(chain).needed(trusted, Instant.now())) {
+			places.putIfAbsent(certificate, place);
+		}
+	}
+
+	private Optional<SslBundle> findBundle(String property) {
+		String name = this.environment.getProperty(property, "");
+		return name.isBlank() ? Optional.empty() : Optional.of(this.bundles.getBundle(name));
+	}
+
+	/** The clients are unknown, so they are assumed to trust what this server trusts. */
+	private List<X509Certificate> trustedForHttps() {
+		List<X509Certificate> trusted = new ArrayList<>(trustedBy(SslBundle.of(SslStoreBundle.NONE)));
+		for (String property : List.of("server.ssl.bundle", "roster.console.lock-service-ssl-bundle",
+				ZOOKEEPER_BUNDLE)) {
+			findBundle(property).ifPresent((bundle) -> trusted.addAll(trustedBy(bundle)));
+		}
+		return trusted;
+	}
+
+	/** A bundle without a trust store has the JVM's certificates. */
+	private static List<X509Certificate> trustedBy(SslBundle bundle) {
+		List<X509Certificate> trusted = new ArrayList<>();
+		for (TrustManager manager : bundle.getManagers().getTrustManagers()) {
+			if (manager instanceof X509TrustManager x509) {
+				trusted.addAll(List.of(x509.getAcceptedIssuers()));
+			}
+		}
+		return trusted;
+	}
+
 	/**
 	 * Takes the certificate that lasts longest, because a store may keep replaced keys.
 	 */
-	private static Optional<X509Certificate> clientCertificate(SslBundle bundle) {
+	private static List<X509Certificate> clientChain(SslBundle bundle) {
 		KeyStore store = bundle.getStores().getKeyStore();
 		if (store == null) {
-			return Optional.empty();
+			return List.of();
 		}
 		try {
-			List<X509Certificate> certificates = new ArrayList<>();
+			List<List<X509Certificate>> chains = new ArrayList<>();
 			for (String alias : Collections.list(store.aliases())) {
-				if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate certificate) {
-					certificates.add(certificate);
+				if (store.isKeyEntry(alias) && store.getCertificate(alias) instanceof X509Certificate) {
+					chains.add(Stream.of(store.getCertificateChain(alias)).map(X509Certificate.class::cast).toList());
 				}
 			}
-			return certificates.stream().max(Comparator.comparing(X509Certificate::getNotAfter));
+			return chains.stream().max(Comparator.comparing((chain) -> chain.get(0).getNotAfter())).orElse(List.of());
 		}
 		catch (KeyStoreException ex) {
 			throw new IllegalStateException("The keys of " + ZOOKEEPER_BUNDLE + " cannot be read", ex);

@@ -34,26 +34,29 @@ class CertificatesTests {
 
 	@Test
 	@Tag("slow")
-	void namesTheCertificatesOfAMemberAndOfTheServer(@TempDir Path folder) throws Exception {
-		TestCertificates member = TestCertificates.create(folder, "member", "-ext", "san=ip:127.0.0.1", "-startdate",
-				"-88d", "-validity", "90");
+	void namesTheCertificatesOfAMemberOfItsIssuerAndOfTheServer(@TempDir Path folder) throws Exception {
+		TestCertificates issuer = TestCertificates.create(folder, "issuer", "-ext", "bc:c", "-startdate", "-363d",
+				"-validity", "365");
+		TestCertificates member = TestCertificates.create(folder, "member")
+			.signedBy(issuer, "-ext", "san=ip:127.0.0.1", "-startdate", "-88d", "-validity", "90");
 		TestCertificates web = TestCertificates.create(folder, "web", "-startdate", "-91d", "-validity", "90");
-		SSLContext context = member.context(member);
+		SSLContext context = member.context(issuer);
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1, LocalEnsemble.FAST,
 				new MemberTls(() -> context, MemberTls.Mode.REQUIRED, false));
 				ConfigurableApplicationContext server = new SpringApplicationBuilder(RegistryServerApplication.class)
 					.run("--server.port=0", "--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
 							"--roster.zookeeper.ssl.bundle=zk",
 							"--spring.ssl.bundle.pem.zk.truststore.certificate="
-									+ TestCertificates.certificatesPem(member),
+									+ TestCertificates.certificatesPem(issuer),
 							"--server.ssl.certificate=" + TestCertificates.certificatesPem(web),
 							"--server.ssl.certificate-private-key=" + web.keyPem())) {
 			await().atMost(Duration.ofMinutes(1))
 				.untilAsserted(() -> assertThat(server.getBean(EnsembleMonitor.class).view().findings())
 					.extracting((finding) -> finding.code() + " " + finding.values().get("subject"))
-					.containsExactly("certificate-expired CN=web", "certificate-expires CN=member"));
+					.containsExactly("certificate-expired CN=web", "certificate-expires CN=member",
+							"certificate-expires CN=issuer"));
 			assertThat(server.getBean(MeterRegistry.class).get("roster.certificates.expiring").gauge().value())
-				.isEqualTo(2);
+				.isEqualTo(3);
 		}
 	}
 

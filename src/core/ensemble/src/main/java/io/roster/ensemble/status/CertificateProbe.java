@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
-import java.util.Optional;
+import java.util.List;
 
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
@@ -17,7 +17,7 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the certificate that a port presents, without verifying it: an expired
+ * Reads the certificates that a port presents, without verifying them: an expired
  * certificate must be readable. The connection therefore carries no secret, and the
  * answer is discarded.
  */
@@ -36,9 +36,9 @@ public final class CertificateProbe {
 	 * @param keys the client's keys for mutual TLS, or {@code null}
 	 * @param request a harmless request, after which the server closes the connection
 	 * without logging an error; empty to send nothing
-	 * @return the certificate, or empty if the port has presented none
+	 * @return the port's own certificate and then the rest of its chain, or an empty list
 	 */
-	public static Optional<X509Certificate> read(MemberAddress address, KeyManager @Nullable [] keys, String request) {
+	public static List<X509Certificate> read(MemberAddress address, KeyManager @Nullable [] keys, String request) {
 		Recorder recorder = new Recorder();
 		try (Socket socket = new Socket()) {
 			// A new context resumes no session, which would show an outdated certificate.
@@ -61,16 +61,16 @@ public final class CertificateProbe {
 		catch (GeneralSecurityException ex) {
 			throw new IllegalStateException("TLS is not available", ex);
 		}
-		return Optional.ofNullable(recorder.presented);
+		return recorder.presented;
 	}
 
 	private static final class Recorder implements X509TrustManager {
 
-		private @Nullable X509Certificate presented;
+		private List<X509Certificate> presented = List.of();
 
 		@Override
 		public void checkServerTrusted(X509Certificate[] chain, String authType) {
-			this.presented = chain[0];
+			this.presented = List.of(chain);
 		}
 
 		@Override
