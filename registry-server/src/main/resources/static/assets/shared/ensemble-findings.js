@@ -32,6 +32,9 @@ addMessages({
       '参见“Operate Roster”中的“A member has missed writes”。',
     'finding.member-alone': 'ZooKeeper 成员 {member} 脱离集群单独运行，持有独立的数据和锁。',
     'finding.member-alone.do': '请立即停止它，为它配置成员列表，并替换它的数据。',
+    'finding.port-blocked': 'ZooKeeper 成员 {member} 正在运行，但其他成员无法访问它的 {port} ' +
+      '端口。如果它当选，集群可能失去法定人数。',
+    'finding.port-blocked.do': '请在防火墙中向所有其他成员开放该机器的 {port} 端口，无需重启。',
     'finding.member-down': 'ZooKeeper 成员 {member} 已停止：它拒绝连接。',
     'finding.member-down.do': '请查看它的日志并启动它。如果它正在运行，' +
       '请检查防火墙是否拒绝了该端口。',
@@ -39,6 +42,8 @@ addMessages({
     'finding.member-waiting.do': '它报告的原因：{reason}',
     'finding.member-without-majority': 'ZooKeeper 成员 {member} 正在运行，等待过半数成员。',
     'finding.member-without-majority.do': '请先修复其他成员。',
+    'finding.member-without-leader': 'ZooKeeper 成员 {member} 正在运行，等待 Leader。',
+    'finding.member-without-leader.do': '请先开放无法访问的端口。',
     'finding.member-read-only': 'ZooKeeper 成员 {member} 未达到法定人数，处于只读模式。',
     'finding.member-read-only.do': '请检查过半数有投票权的成员是否在运行，以及该成员能否访问它们。',
     'finding.member-cannot-join': 'ZooKeeper 成员 {member} 正在运行，但未加入其他成员。',
@@ -86,7 +91,7 @@ function translateOr(key, english, values) {
  */
 export function ensembleFindings({ findings = [] }) {
   return findings.map(({ code, severity, detail, action, values }) => ({
-    key: code + (values.member ?? values.place ?? ''),
+    key: code + (values.member ?? values.place ?? '') + (values.subject ?? ''),
     tone: code === 'certificate-expires' ? 'warn' : (TONE[severity] ?? ''),
     detail: translateOr('finding.' + code, detail, values),
     action: translateOr('finding.' + code + '.do', action, values),

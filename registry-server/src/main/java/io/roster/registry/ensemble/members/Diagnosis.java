@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 
@@ -36,6 +37,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		Boolean quorum = quorum();
 		List<MemberView> views = new ArrayList<>();
 		List<EnsembleFinding> findings = new ArrayList<>(serverFindings(quorum));
+		findings.addAll(portFindings());
 		for (MemberStatus member : this.status.members()) {
 			String name = this.names.apply(member);
 			if (isUnlisted(member)) {
@@ -96,6 +98,23 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return List.of();
 	}
 
+	private List<EnsembleFinding> portFindings() {
+		List<EnsembleFinding> findings = new ArrayList<>();
+		for (MemberStatus member : this.status.members()) {
+			findBlockedPort(member).ifPresent((port) -> findings.add(FindingType.PORT_BLOCKED
+				.toFinding(Map.of("member", this.names.apply(member), "port", String.valueOf(port)))));
+		}
+		return findings;
+	}
+
+	private Optional<Integer> findBlockedPort(MemberStatus member) {
+		Integer id = member.id();
+		if (id == null || !member.answers()) {
+			return Optional.empty();
+		}
+		return this.reports.values().stream().flatMap((report) -> report.blockedPort(id).stream()).findFirst();
+	}
+
 	private List<EnsembleFinding> memberFindings(MemberStatus member, String name, @Nullable Boolean quorum) {
 		Map<String, String> values = Map.of("member", name);
 		return switch (state(member)) {
@@ -117,6 +136,9 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		boolean majorityRuns = Boolean.TRUE.equals(quorum) || (this.listsAllVoters && running >= majority());
 		if (!majorityRuns) {
 			return FindingType.MEMBER_WITHOUT_MAJORITY;
+		}
+		if (!Boolean.TRUE.equals(quorum) && !portFindings().isEmpty()) {
+			return FindingType.MEMBER_WITHOUT_LEADER;
 		}
 		return this.server.membersLogIn() ? FindingType.MEMBER_CANNOT_LOG_IN : FindingType.MEMBER_CANNOT_JOIN;
 	}

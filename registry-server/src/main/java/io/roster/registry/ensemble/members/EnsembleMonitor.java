@@ -25,6 +25,7 @@ import io.roster.coordination.thread.TaskThread;
 import io.roster.ensemble.ElectionWatch;
 import io.roster.ensemble.EmbeddedMember;
 import io.roster.ensemble.MemberConfig;
+import io.roster.ensemble.MemberSupervisor;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberStatus;
 import jakarta.annotation.PreDestroy;
@@ -48,9 +49,19 @@ public class EnsembleMonitor {
 	/** Limits the load on the members, regardless of the number of callers. */
 	private static final Duration CACHE_TIME = Duration.ofMillis(500);
 
+	/**
+	 * Windows, and macOS in its stealth mode, drop connections to ports without a
+	 * listener, so every follower would look blocked.
+	 */
+	private static final boolean UNUSED_PORTS_REFUSE = "Linux".equals(System.getProperty("os.name"));
+
 	private final Coordination coordination;
 
 	private final @Nullable EmbeddedMember embedded;
+
+	private final @Nullable MemberSupervisor supervisor;
+
+	private final BlockedPorts blockedPorts = new BlockedPorts(System::nanoTime);
 
 	private final MemberSurvey members;
 
@@ -91,10 +102,12 @@ public class EnsembleMonitor {
 	 * survey.
 	 */
 	EnsembleMonitor(Coordination coordination, JsonMapper json, EnsembleProperties properties,
-			ObjectProvider<EmbeddedMember> embedded, Inspection inspection) {
+			ObjectProvider<EmbeddedMember> embedded, ObjectProvider<MemberSupervisor> supervisor,
+			Inspection inspection) {
 		this.inspection = inspection;
 		this.coordination = coordination;
 		this.embedded = embedded.getIfAvailable();
+		this.supervisor = supervisor.getIfAvailable();
 		this.members = new MemberSurvey(coordination, properties.observerAddresses(), this.embedded);
 		this.records = new ElectionRecords(coordination, json, properties.elections(),
 				(election) -> notifyListeners(this.electionListeners, election));
@@ -188,8 +201,9 @@ public class EnsembleMonitor {
 			if (survey == null || !isFresh(survey)) {
 				EnsembleStatus status = this.members.query();
 				Diagnosis.ServerState server = serverState();
-				EnsembleView view = this.inspection.addFindings(diagnose(status, server));
-				survey = new Survey(status, view, server.isConnected(), System.nanoTime());
+				MemberReport ownReport = ownReport(status);
+				EnsembleView view = this.inspection.addFindings(diagnose(status, server, ownReport));
+				survey = new Survey(status, view, ownReport, server.isConnected(), System.nanoTime());
 				this.lastSurvey = survey;
 				publishChanges(status, survey.view());
 			}
@@ -205,19 +219,27 @@ public class EnsembleMonitor {
 				&& survey.wasConnected() == this.coordination.sessionId().isPresent();
 	}
 
-	private EnsembleView diagnose(EnsembleStatus status, Diagnosis.ServerState server) {
+	private EnsembleView diagnose(EnsembleStatus status, Diagnosis.ServerState server,
+			@Nullable MemberReport ownReport) {
 		Map<Integer, MemberReport> known = new HashMap<>();
 		for (MemberStatus member : status.members()) {
 			Integer id = member.id();
 			if (id != null) {
-				this.reports.read(id).ifPresent((report) -> known.put(id, report));
+				readReport(id, status).ifPresent((report) -> known.put(id, report));
 			}
 		}
-		if (this.embedded != null) {
-			known.put(this.embedded.config().id(), ownReport(this.embedded.config(), status));
+		if (this.embedded != null && ownReport != null) {
+			known.put(this.embedded.config().id(), ownReport);
 		}
 		return new Diagnosis(status, this.members.listsAllVoters(status), known, server, this.members::displayAddress)
 			.view();
+	}
+
+	private Optional<MemberReport> readReport(int member, EnsembleStatus status) {
+		if (this.embedded != null && this.mirror.stale() && !status.quorum()) {
+			return this.reports.readDuringOutage(member, this.embedded.config().id());
+		}
+		return this.reports.read(member);
 	}
 
 	private Diagnosis.ServerState serverState() {
@@ -231,10 +253,22 @@ public class EnsembleMonitor {
 				this.coordination.missingChroot());
 	}
 
-	private static MemberReport ownReport(MemberConfig config, EnsembleStatus status) {
+	private @Nullable MemberReport ownReport(EnsembleStatus status) {
+		if (this.embedded == null) {
+			return null;
+		}
+		MemberConfig config = this.embedded.config();
 		Optional<MemberStatus> member = status.member(config.id());
 		return new MemberReport(member.map(MemberStatus::role).orElse(null),
-				member.map(MemberStatus::epoch).orElse(null), LowDisk.of(config.storage().dataLogDir()));
+				member.map(MemberStatus::epoch).orElse(null), LowDisk.of(config.storage().dataLogDir()),
+				findBlockedPorts(status));
+	}
+
+	private Map<Integer, Integer> findBlockedPorts(EnsembleStatus status) {
+		if (this.supervisor == null || !UNUSED_PORTS_REFUSE) {
+			return Map.of();
+		}
+		return this.blockedPorts.observe(status, this.supervisor.silentQuorumPorts());
 	}
 
 	private void publishChanges(EnsembleStatus status, EnsembleView view) {
@@ -274,9 +308,9 @@ public class EnsembleMonitor {
 	}
 
 	private void survey() {
-		EnsembleStatus status = status();
-		if (this.embedded != null && this.embedded.config().servers().size() > 1) {
-			this.reports.write(this.embedded.config().id(), ownReport(this.embedded.config(), status));
+		MemberReport ownReport = currentSurvey().ownReport();
+		if (this.embedded != null && ownReport != null && this.embedded.config().servers().size() > 1) {
+			this.reports.write(this.embedded.config().id(), ownReport);
 		}
 		this.records.flush();
 		this.memberChanges.flush();
@@ -298,7 +332,8 @@ public class EnsembleMonitor {
 	 * The result of querying all members once. The end time is a
 	 * {@link System#nanoTime()} value.
 	 */
-	private record Survey(EnsembleStatus status, EnsembleView view, boolean wasConnected, long endedAt) {
+	private record Survey(EnsembleStatus status, EnsembleView view, @Nullable MemberReport ownReport,
+			boolean wasConnected, long endedAt) {
 	}
 
 }

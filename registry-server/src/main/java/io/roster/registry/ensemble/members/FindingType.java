@@ -40,6 +40,10 @@ enum FindingType {
 	MEMBER_ALONE(Severity.WARNING, "ZooKeeper member {member} runs alone, with data and locks of its own.",
 			"Stop it at once, give it the list of members, and replace its data."),
 
+	PORT_BLOCKED(Severity.WARNING,
+			"ZooKeeper member {member} runs, but another member cannot reach its port {port}. If it is elected, the quorum can be lost.",
+			"Open port {port} of that machine to all other members in the firewall. No restart is needed."),
+
 	MEMBER_DOWN(Severity.WARNING, "ZooKeeper member {member} is down: it refuses connections.",
 			"Read its log, and start it. If it runs, check that no firewall rejects its port."),
 
@@ -50,6 +54,9 @@ enum FindingType {
 
 	MEMBER_WITHOUT_MAJORITY(Severity.WARNING, "ZooKeeper member {member} runs, and waits for a majority.",
 			"First repair the other members."),
+
+	MEMBER_WITHOUT_LEADER(Severity.WARNING, "ZooKeeper member {member} runs, and waits for a leader.",
+			"First open the port that cannot be reached."),
 
 	MEMBER_READ_ONLY(Severity.WARNING, "ZooKeeper member {member} is read-only, because it has no quorum.",
 			"Check that a majority of the voting members runs, and that this member reaches them."),

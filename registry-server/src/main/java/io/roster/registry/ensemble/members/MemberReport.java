@@ -1,5 +1,8 @@
 package io.roster.registry.ensemble.members;
 
+import java.util.Map;
+import java.util.Optional;
+
 import io.roster.ensemble.status.MemberStatus.Role;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +12,19 @@ import org.jspecify.annotations.Nullable;
  * @param role the member's role
  * @param epoch the epoch in which the member has this role
  * @param lowDisk the member's disk if it is nearly full, otherwise {@code null}
+ * @param blockedPorts the quorum ports that the member cannot reach, by the id of their
+ * member; {@code null} in the report of an earlier release
  */
-record MemberReport(@Nullable Role role, @Nullable Long epoch, @Nullable LowDisk lowDisk) {
+record MemberReport(@Nullable Role role, @Nullable Long epoch, @Nullable LowDisk lowDisk,
+		@Nullable Map<Integer, Integer> blockedPorts) {
+
+	MemberReport(@Nullable Role role, @Nullable Long epoch, @Nullable LowDisk lowDisk) {
+		this(role, epoch, lowDisk, null);
+	}
+
+	/** Returns the quorum port of the given member if it is reported as blocked. */
+	Optional<Integer> blockedPort(int member) {
+		return Optional.ofNullable(this.blockedPorts).map((ports) -> ports.get(member));
+	}
+
 }

@@ -40,6 +40,20 @@ final class MemberReports {
 		if (this.mirror.stale()) {
 			return Optional.empty();
 		}
+		return readLastKnown(member);
+	}
+
+	/**
+	 * Returns what is still of use in the given member's last report while there is no
+	 * quorum: whether it could reach this server's member. A member cannot test its own
+	 * firewall, and gets no new reports during the outage that the firewall causes.
+	 */
+	Optional<MemberReport> readDuringOutage(int member, int ownMember) {
+		return readLastKnown(member).flatMap((report) -> report.blockedPort(ownMember))
+			.map((port) -> new MemberReport(null, null, null, Map.of(ownMember, port)));
+	}
+
+	private Optional<MemberReport> readLastKnown(int member) {
 		try {
 			return this.mirror.snapshot()
 				.node(path(member))

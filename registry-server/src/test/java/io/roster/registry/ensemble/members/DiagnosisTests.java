@@ -68,6 +68,22 @@ class DiagnosisTests {
 			.isEqualTo("member-cannot-join");
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					leader follower follower | true  | port-blocked
+					leader follower down     | true  | member-down
+					leader looking follower  | true  | port-blocked member-cannot-log-in
+					looking down looking     | false | no-quorum port-blocked member-without-leader member-down member-without-leader
+					""")
+	void aBlockedPortIsNamedAndExplainsAnOutage(String members, boolean sessionWorks, String codes) {
+		Map<Integer, MemberReport> reports = Map.of(1, new MemberReport(null, null, null, Map.of(3, 2883)));
+		EnsembleView view = view(status(members), reports, sessionWorks ? CONNECTED : CUT_OFF);
+		assertThat(codes(view)).isEqualTo(codes);
+		assertThat(view.findings()).filteredOn(EnsembleFinding::code, "port-blocked")
+			.allSatisfy((finding) -> assertThat(finding.detail()).contains("zk3:2181", "port 2883"));
+	}
+
 	@Test
 	void anObserverAloneLeavesTheVotersUnknown() {
 		MemberStatus observer = serving(new MemberAddress("zk4", 2181), Role.OBSERVER);

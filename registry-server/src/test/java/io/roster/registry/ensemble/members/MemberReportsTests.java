@@ -1,6 +1,7 @@
 package io.roster.registry.ensemble.members;
 
 import java.time.Duration;
+import java.util.Map;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.MirrorOptions;
@@ -25,6 +26,9 @@ class MemberReportsTests {
 				MemberReports written = reports(writer);
 				publish(new MemberReport(Role.FOLLOWER, 1L, null), written, read);
 				publish(new MemberReport(Role.LEADER, 2L, new LowDisk("/data", 7)), written, read);
+				publish(new MemberReport(Role.LEADER, 2L, null, Map.of(3, 2883)), written, read);
+				assertThat(read.readDuringOutage(2, 3)).contains(new MemberReport(null, null, null, Map.of(3, 2883)));
+				assertThat(read.readDuringOutage(2, 1)).isEmpty();
 				assertThat(read.read(1)).isEmpty();
 			}
 			await().atMost(BOUND).until(() -> read.read(2).isEmpty());

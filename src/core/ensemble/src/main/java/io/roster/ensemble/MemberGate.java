@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -20,6 +21,7 @@ import io.roster.ensemble.admission.Greeting.Activity;
 import io.roster.ensemble.admission.InstallationMarks;
 import io.roster.ensemble.admission.MemberData;
 import io.roster.ensemble.status.MemberAddress;
+import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -201,6 +203,11 @@ final class MemberGate implements AutoCloseable {
 	 */
 	boolean isOutnumbered() {
 		return this.rules.isOutnumbered(this.data, this.greeter.peers());
+	}
+
+	/** Unlike the other methods, this one may be called by any thread. */
+	List<ServerEntry> silentQuorumPorts() {
+		return this.greeter.silentQuorumPorts();
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.roster.ensemble;
 import java.io.File;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -14,6 +15,7 @@ import io.roster.ensemble.MemberStartException.Reason;
 import io.roster.ensemble.admission.Admission;
 import io.roster.ensemble.admission.InstallationMarks;
 import io.roster.ensemble.admission.WaitingNotice;
+import io.roster.ensemble.status.ServerEntry;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -133,6 +135,15 @@ public final class MemberSupervisor implements AutoCloseable {
 	 */
 	public Optional<String> problem() {
 		return Optional.ofNullable(this.problem);
+	}
+
+	/**
+	 * Returns the other voting members whose quorum port has neither accepted nor refused
+	 * this member's last connection. Does not block.
+	 * @return their entries, including those of machines that cannot be reached at all
+	 */
+	public List<ServerEntry> silentQuorumPorts() {
+		return this.gate.silentQuorumPorts();
 	}
 
 	private synchronized void check() {

@@ -148,6 +148,18 @@ public final class Greeter implements AutoCloseable {
 		return new Peers(greetings, earlierReleases, earlierReleaseLeads, undetermined);
 	}
 
+	/**
+	 * Returns the voting members whose quorum port has neither accepted nor refused the
+	 * last greeting, without contacting them.
+	 * @return their entries, including those of machines that cannot be reached at all
+	 */
+	public List<ServerEntry> silentQuorumPorts() {
+		return this.contacts.stream()
+			.filter((contact) -> !contact.server().observer() && contact.isQuorumPortSilent())
+			.map(PeerContact::server)
+			.toList();
+	}
+
 	private void handleIncomingGreeting(Socket socket) throws IOException {
 		Optional<Greeting> greeting = PeerContact.read(socket);
 		Announcement current = this.announcement;

@@ -3,8 +3,10 @@ package io.roster.ensemble.admission;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.Socket;
 import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
@@ -40,6 +42,12 @@ final class PeerContact {
 	 */
 	private static final Duration PROBE_INTERVAL = Duration.ofSeconds(5);
 
+	/**
+	 * The time for which a blocked connection counts, which is longer than the usual gap
+	 * between two attempts. A member does not greet its own leader.
+	 */
+	private static final Duration BLOCK_LIFETIME = Duration.ofSeconds(5);
+
 	private static final int MAX_LINE_LENGTH = 512;
 
 	private static final Logger log = LoggerFactory.getLogger(PeerContact.class);
@@ -62,6 +70,8 @@ final class PeerContact {
 	private long nextGreetingAt;
 
 	private volatile boolean appearsToLead;
+
+	private volatile @Nullable Long blockedAt;
 
 	PeerContact(ServerEntry server, LongSupplier ticker) {
 		this.server = server;
@@ -132,6 +142,16 @@ final class PeerContact {
 	}
 
 	/**
+	 * Returns whether the last connection to the quorum port was recently attempted, and
+	 * was neither accepted nor refused. The cause is a firewall, or a machine that cannot
+	 * be reached at all.
+	 */
+	boolean isQuorumPortSilent() {
+		Long time = this.blockedAt;
+		return time != null && this.ticker.getAsLong() - time <= BLOCK_LIFETIME.toNanos();
+	}
+
+	/**
 	 * Sends a greeting to the peer's quorum port and records the reply. Only a peer that
 	 * waits for admission replies. A peer that accepts the connection without replying is
 	 * presumed to lead, and further calls do nothing for {@link #PAUSE_AFTER_LEADER}. A
@@ -143,11 +163,27 @@ final class PeerContact {
 		}
 		try (Socket socket = new Socket()) {
 			this.appearsToLead = false;
-			connect(socket, this.server.quorum());
+			connectToQuorumPort(socket);
 			exchange(ownGreeting, socket);
 		}
 		catch (IOException ex) {
 			log.trace("Member {} does not wait for greetings", this.server.id(), ex);
+		}
+	}
+
+	private void connectToQuorumPort(Socket socket) throws IOException {
+		try {
+			connect(socket, this.server.quorum());
+			this.blockedAt = null;
+		}
+		catch (ConnectException | UnknownHostException ex) {
+			// A follower refuses the connection, because only a leader listens.
+			this.blockedAt = null;
+			throw ex;
+		}
+		catch (IOException ex) {
+			this.blockedAt = this.ticker.getAsLong();
+			throw ex;
 		}
 	}
 
