@@ -71,6 +71,8 @@ final class Connection implements WebSocket.Listener {
 
 	private final Runnable silenceListener;
 
+	private final Runnable activityListener;
+
 	private final AtomicLong ids = new AtomicLong();
 
 	private final Map<Long, InFlightCall> pendingCalls = new ConcurrentHashMap<>();
@@ -115,12 +117,15 @@ final class Connection implements WebSocket.Listener {
 	 * that reads all responses
 	 * @param silenceListener the callback for a connection that has worked and then
 	 * misses a ping. Called before the pending calls fail
+	 * @param activityListener the callback for each incoming message, including pongs
 	 */
-	Connection(LongSupplier ticker, Executor executor, Consumer<String> leaseEndListener, Runnable silenceListener) {
+	Connection(LongSupplier ticker, Executor executor, Consumer<String> leaseEndListener, Runnable silenceListener,
+			Runnable activityListener) {
 		this.ticker = ticker;
 		this.executor = executor;
 		this.leaseEndListener = leaseEndListener;
 		this.silenceListener = silenceListener;
+		this.activityListener = activityListener;
 	}
 
 	/**
@@ -135,9 +140,14 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	private CompletableFuture<@Nullable ServiceResponse> ping() {
-		return startCall(PING_ID, PING_TIMEOUT, () -> {
-			CompletableFuture<?> unused = socket().sendPing(ByteBuffer.allocate(0));
-		});
+		return startCall(PING_ID, PING_TIMEOUT, this::sendPing);
+	}
+
+	/**
+	 * Sends a ping that has no timeout.
+	 */
+	void sendPing() {
+		CompletableFuture<?> unused = socket().sendPing(ByteBuffer.allocate(0));
 	}
 
 	/**
@@ -340,6 +350,7 @@ final class Connection implements WebSocket.Listener {
 	/** Any incoming traffic counts as the response to a ping. */
 	private void recordActivity() {
 		this.receivedMessages.incrementAndGet();
+		this.activityListener.run();
 		InFlightCall ping = this.pendingCalls.remove(PING_ID);
 		if (ping != null) {
 			ping.response.complete(new ServiceResponse(ServiceResponse.OK, Json.MISSING, ping.sentAt, 0));

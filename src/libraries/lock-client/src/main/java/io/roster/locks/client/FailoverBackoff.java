@@ -10,11 +10,14 @@ import java.util.concurrent.ThreadLocalRandom;
  */
 final class FailoverBackoff {
 
+	/**
+	 * The longest delay, unless the service requests one.
+	 */
+	static final Duration MAX_DELAY = Duration.ofSeconds(1);
+
 	private static final long INITIAL_DELAY_MS = 50;
 
 	private static final int MAX_DOUBLINGS = 5;
-
-	private static final long MAX_DELAY_MS = 1_000;
 
 	private static final long MAX_RETRY_AFTER_SECONDS = 5;
 
@@ -28,7 +31,7 @@ final class FailoverBackoff {
 	 * none
 	 */
 	static Duration delayAfterRound(int round, int retryAfterSeconds) {
-		long ms = Math.min(MAX_DELAY_MS, INITIAL_DELAY_MS << Math.min(round, MAX_DOUBLINGS));
+		long ms = Math.min(MAX_DELAY.toMillis(), INITIAL_DELAY_MS << Math.min(round, MAX_DOUBLINGS));
 		long jitteredMs = ThreadLocalRandom.current().nextLong(ms / 2, ms + 1);
 		return Duration.ofMillis(jitteredMs).plusSeconds(Math.min(MAX_RETRY_AFTER_SECONDS, retryAfterSeconds));
 	}

@@ -168,7 +168,8 @@ public final class LockClientBuilder {
 	/**
 	 * Sets the maximum time for the answer of a replica, in addition to the requested
 	 * wait. After this time, the client asks the next replica. Renewals wait for a sixth
-	 * of the TTL, if that is shorter, but for at least 200 ms.
+	 * of the TTL, if that is shorter, but for at least 200 ms. The client leaves a
+	 * replica earlier if that replica is silent for 3 s while another one answers.
 	 * @param timeout the maximum time; 5 s by default
 	 * @return this builder
 	 */

@@ -15,6 +15,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -67,6 +68,12 @@ final class ReplicaEndpoint {
 	 */
 	private static final Pattern REFUSED_TUNNEL = Pattern.compile("Tunnel failed, got: (4\\d\\d|501)");
 
+	/**
+	 * A read of an unused lock. Every release of the service answers it from memory, and
+	 * it passes the same proxies and access rules as the other calls.
+	 */
+	static final Request PROBE = new Request("GET", "/api/v1/locks/roster-probe", "", Duration.ofSeconds(5));
+
 	private final URI url;
 
 	private final Context context;
@@ -76,6 +83,8 @@ final class ReplicaEndpoint {
 	 * acquired over HTTP may be unknown to the connection until it is announced.
 	 */
 	private final AtomicInteger announcementRequests = new AtomicInteger();
+
+	private final AtomicLong signsOfLife = new AtomicLong();
 
 	// Everything below is guarded by this.
 
@@ -125,14 +134,50 @@ final class ReplicaEndpoint {
 	}
 
 	/**
+	 * Returns the number of responses, messages and pongs that have arrived so far.
+	 */
+	long signsOfLife() {
+		return this.signsOfLife.get();
+	}
+
+	/**
+	 * Sends a ping or, without a connection, a {@linkplain #probe() probe}. The answer
+	 * counts among the {@linkplain #signsOfLife() signs of life}.
+	 */
+	void requestSignOfLife() {
+		Connection current = currentConnection();
+		if (current != null) {
+			current.sendPing();
+		}
+		else {
+			CompletableFuture<?> unused = probe();
+		}
+	}
+
+	/**
+	 * Sends an HTTP request that changes nothing. May block in the token supplier.
+	 * @return a future that never fails, with whether the request has succeeded
+	 */
+	CompletableFuture<Boolean> probe() {
+		try {
+			return sendOverHttp(PROBE, this.context.token.authorizationHeader(), new Replicas.ResponseFuture())
+				.handle((response, failure) -> response != null && response.status() == ServiceResponse.OK);
+		}
+		catch (LockUnavailableException | IllegalStateException ex) {
+			log.debug("{} was not probed", this.url, ex);
+			return CompletableFuture.completedFuture(false);
+		}
+	}
+
+	/**
 	 * Sends a call, preferably over the WebSocket. If the connection is lost, the call is
 	 * retried once on a new connection, and then over HTTP. This is safe because every
 	 * call to the service may be repeated.
 	 * @param request the request to send
 	 * @param giveUpAt the ticker value after which the caller does not repeat the call
-	 * @param result the caller's future. Once it is done, the request is not sent again,
-	 * because an abandoned acquire request would arrive after its release and create a
-	 * new place in the queue
+	 * @param result the future of this attempt. Once it is done, the request is not sent
+	 * again, because an abandoned acquire request would arrive after its release and
+	 * create a new place in the queue
 	 * @return a future that completes with the response, or with the failure of the last
 	 * attempt
 	 * @throws LockUnavailableException if the bearer token cannot be obtained at the
@@ -190,9 +235,13 @@ final class ReplicaEndpoint {
 			});
 	}
 
-	private synchronized boolean isConnected() {
+	private boolean isConnected() {
+		return currentConnection() != null;
+	}
+
+	private synchronized @Nullable Connection currentConnection() {
 		Connection current = this.connection.getNow(null);
-		return current != null && current.isOpen();
+		return (current != null && current.isOpen()) ? current : null;
 	}
 
 	/**
@@ -242,7 +291,7 @@ final class ReplicaEndpoint {
 
 	private CompletableFuture<@Nullable Connection> open(WebSocket.Builder handshake, String authorization) {
 		Connection opening = new Connection(this.context.ticker, this.context.executor, this.context.leaseEndListener,
-				this.context.http::discard);
+				this.context.http::discard, this.signsOfLife::incrementAndGet);
 		handshake.connectTimeout(this.context.connectTimeout);
 		if (!authorization.isEmpty()) {
 			handshake.header("Authorization", authorization);
@@ -331,6 +380,7 @@ final class ReplicaEndpoint {
 		return answer.whenComplete((answered, failure) -> {
 			if (failure == null) {
 				pool.countResponse();
+				this.signsOfLife.incrementAndGet();
 			}
 			else if (failure instanceof TimeoutException) {
 				pool.discardIfSilentSince(responsesBefore);

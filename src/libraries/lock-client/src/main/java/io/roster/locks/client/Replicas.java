@@ -25,13 +25,19 @@ import org.slf4j.LoggerFactory;
 /**
  * Sends calls to the replicas of a lock service, with failover. Any replica can serve any
  * lease, and every call may be repeated safely. A call that receives no response or a
- * server error is therefore retried at the next replica, until a deadline is reached.
+ * server error is therefore retried at the next replica, until a deadline is reached. So
+ * is a call that a {@link SilenceWatch} ends.
  */
 final class Replicas {
 
 	private static final Logger log = LoggerFactory.getLogger(Replicas.class);
 
 	private final List<ReplicaEndpoint> replicas;
+
+	/**
+	 * The watch of each replica, in the same order.
+	 */
+	private final List<SilenceWatch> watches;
 
 	private final LongSupplier ticker;
 
@@ -54,6 +60,22 @@ final class Replicas {
 		this.replicas = replicas;
 		this.ticker = ticker;
 		this.executor = executor;
+		this.watches = replicas.stream().map(this::createWatch).toList();
+	}
+
+	private SilenceWatch createWatch(ReplicaEndpoint replica) {
+		List<ReplicaEndpoint> others = this.replicas.stream().filter((other) -> other != replica).toList();
+		return new SilenceWatch(replica, others, this.ticker, this.executor, (other) -> replace(replica, other));
+	}
+
+	private void replace(ReplicaEndpoint silent, ReplicaEndpoint replacement) {
+		int index = this.currentIndex.get();
+		int distance = Math.floorMod(this.replicas.indexOf(replacement) - index, this.replicas.size());
+		boolean isCurrent = Math.floorMod(index, this.replicas.size()) == this.replicas.indexOf(silent);
+		if (isCurrent && this.currentIndex.compareAndSet(index, index + distance)) {
+			log.info("The lock service does not answer at {}, so calls go to {}", silent.url().getAuthority(),
+					replacement.url().getAuthority());
+		}
 	}
 
 	/**
@@ -115,17 +137,20 @@ final class Replicas {
 
 	private void sendToCurrentReplica(Attempt attempt) {
 		int index = this.currentIndex.get();
-		ReplicaEndpoint replica = this.replicas.get(Math.floorMod(index, this.replicas.size()));
-		SentRequest sent = new SentRequest(attempt, index, replica, attempt.call.get());
-		CompletableFuture<?> unused = sent.replica.send(sent.request, attempt.giveUpAt, attempt.result)
-			.whenComplete((response, failure) -> {
-				try {
-					handleResult(sent, response, failure);
-				}
-				catch (RuntimeException | Error ex) {
-					attempt.result.completeExceptionally(ex);
-				}
-			});
+		int position = Math.floorMod(index, this.replicas.size());
+		SentRequest sent = new SentRequest(attempt, index, this.replicas.get(position), attempt.call.get());
+		ResponseFuture answer = new ResponseFuture();
+		attempt.result.trackExchange(answer);
+		answer.completeWith(sent.replica.send(sent.request, attempt.giveUpAt, answer));
+		this.watches.get(position).add(answer, attempt.giveUpAt);
+		CompletableFuture<?> unused = answer.whenComplete((response, failure) -> {
+			try {
+				handleResult(sent, response, failure);
+			}
+			catch (RuntimeException | Error ex) {
+				attempt.result.completeExceptionally(ex);
+			}
+		});
 	}
 
 	private void handleResult(SentRequest sent, @Nullable ServiceResponse response, @Nullable Throwable failure) {
@@ -253,8 +278,8 @@ final class Replicas {
 	}
 
 	/**
-	 * The future for the response to a call, across all attempts. Completing or
-	 * cancelling this future cancels the HTTP exchange in flight.
+	 * The future for the response to a call, or to one of its attempts. Completing or
+	 * cancelling this future cancels the attempt or the HTTP exchange in flight.
 	 */
 	static final class ResponseFuture extends CompletableFuture<ServiceResponse> {
 
@@ -275,6 +300,17 @@ final class Replicas {
 			if (isDone()) {
 				next.cancel(true);
 			}
+		}
+
+		private void completeWith(CompletableFuture<ServiceResponse> source) {
+			CompletableFuture<?> unused = source.whenComplete((response, failure) -> {
+				if (failure != null) {
+					completeExceptionally(failure);
+				}
+				else {
+					complete(response);
+				}
+			});
 		}
 
 	}

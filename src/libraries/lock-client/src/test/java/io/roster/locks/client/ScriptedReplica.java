@@ -49,6 +49,10 @@ public final class ScriptedReplica implements AutoCloseable {
 	/** An old service, or a proxy that lets no WebSocket through. */
 	private volatile Step handshake = answers(404, "");
 
+	private final AtomicInteger probes = new AtomicInteger();
+
+	private volatile Step probe = answers(200, "{}");
+
 	public ScriptedReplica(Step... script) {
 		this(null, script);
 	}
@@ -79,6 +83,10 @@ public final class ScriptedReplica implements AutoCloseable {
 			this.handshakes.incrementAndGet();
 			this.handshake.answer(exchange);
 		});
+		this.server.createContext(ReplicaEndpoint.PROBE.path(), (exchange) -> {
+			this.probes.incrementAndGet();
+			this.probe.answer(exchange);
+		});
 		this.server.setExecutor(this.threads);
 		this.server.start();
 	}
@@ -98,6 +106,15 @@ public final class ScriptedReplica implements AutoCloseable {
 
 	public int handshakes() {
 		return this.handshakes.get();
+	}
+
+	/** Sets the answer to later probes, which do not count as calls. */
+	void onProbe(Step step) {
+		this.probe = step;
+	}
+
+	int probes() {
+		return this.probes.get();
 	}
 
 	public URI url() {
