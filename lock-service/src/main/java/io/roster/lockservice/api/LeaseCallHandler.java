@@ -60,6 +60,8 @@ class LeaseCallHandler extends GracefulLifecycle {
 
 	private final OpenRequestLimit openRequests;
 
+	private final PauseGate pauseGate;
+
 	private final LockProblems problems;
 
 	private final LockServiceProperties properties;
@@ -159,7 +161,7 @@ class LeaseCallHandler extends GracefulLifecycle {
 	}
 
 	private PendingCall acquire(AcquireRequest request, boolean multiLock, Requester requester) {
-		CompletableFuture<AcquireResult> outcome = acquireWithinLimit(request);
+		CompletableFuture<AcquireResult> outcome = this.pauseGate.pass(() -> acquireWithinLimit(request));
 		CompletableFuture<LockApiResponse> answered = outcome
 			.thenApply((result) -> LeaseResultMapper.forAcquire(result, requester::conceal))
 			.exceptionallyCompose((failure) -> {
