@@ -49,7 +49,9 @@ import picocli.CommandLine.UnmatchedArgumentException;
 		description = "Shows and changes services, locks and configuration, and runs commands under a lock.",
 		footer = { "",
 				"On a machine of Roster, no configuration is necessary. Elsewhere, set ROSTER_URL to the address of "
-						+ "registry-server, and ROSTER_KEY to an API key if the server asks for one." },
+						+ "registry-server, and ROSTER_KEY to an API key if the server asks for one. "
+						+ "With several addresses, the command also asks the next server if one is silent for 3 s. "
+						+ "It sends a change only once." },
 		exitCodeListHeading = "%nExit codes:%n",
 		exitCodeList = { "0:success", "1:the server has refused the call, or something is wrong",
 				"64:the command line is wrong", "69:no server answers, or none reaches ZooKeeper" })

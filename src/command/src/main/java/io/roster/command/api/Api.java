@@ -99,8 +99,7 @@ public final class Api {
 	 * @throws Failure if a server rejects the request, or no server has current data
 	 */
 	public JsonObject get(String path) {
-		return this.servers
-			.executeWithFailover((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
+		return this.servers.read((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
 	}
 
 	/**
@@ -135,6 +134,13 @@ public final class Api {
 	}
 
 	/**
+	 * Returns all servers, beginning with the one whose response was used last.
+	 */
+	public List<URI> servers() {
+		return this.servers.urls();
+	}
+
+	/**
 	 * Returns the servers that have responded to a read with stale data or a server
 	 * error.
 	 */
@@ -165,9 +171,9 @@ public final class Api {
 
 	/**
 	 * Executes a request with a long timeout, such as a file upload or download.
-	 * @param transfer the callback that performs the exchange. For {@code GET}, it is
-	 * retried with the next server if a server is unavailable. For other methods, it runs
-	 * only once, after a probe has selected a server if there are several
+	 * @param transfer the callback that performs the exchange, after a probe has selected
+	 * a server if there are several. For {@code GET}, it is retried with the next server
+	 * if a server is unavailable. For other methods, it runs only once
 	 */
 	public <T> T transfer(String method, String path, Attempt<HttpURLConnection, T> transfer) {
 		Attempt<URI, T> attempt = (url) -> {
@@ -176,17 +182,22 @@ public final class Api {
 			return transfer.execute(connection);
 		};
 		if (method.equals("GET")) {
+			selectServer();
 			return this.servers.executeWithFailover(attempt);
 		}
 		return executeOnce(attempt);
 	}
 
 	private <T> T executeOnce(Attempt<URI, T> change) {
+		selectServer();
+		return this.servers.executeOnPreferred(change);
+	}
+
+	private void selectServer() {
 		if (this.servers.hasSeveral()) {
 			// The probe moves a server that is connected to ZooKeeper to the front.
 			read(PROBE);
 		}
-		return this.servers.executeOnPreferred(change);
 	}
 
 	private static URI apiUrl(URI server, String path) {

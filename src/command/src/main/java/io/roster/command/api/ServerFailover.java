@@ -6,18 +6,22 @@ import java.net.URI;
 import java.net.UnknownHostException;
 import java.security.cert.CertificateException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 
 import javax.net.ssl.SSLHandshakeException;
 
 import io.roster.command.api.Api.Attempt;
 import io.roster.command.api.Api.Response;
+import io.roster.command.api.StaggeredAttempts.Outcome;
 import io.roster.command.terminal.Failure;
 
 /**
@@ -40,6 +44,10 @@ final class ServerFailover {
 		return this.urls.size() > 1;
 	}
 
+	List<URI> urls() {
+		return List.copyOf(this.urls);
+	}
+
 	List<URI> impaired() {
 		return List.copyOf(this.impaired);
 	}
@@ -51,10 +59,32 @@ final class ServerFailover {
 	 * is only skipped.
 	 */
 	<T> T executeWithFailover(Attempt<URI, T> attempt) {
+		Iterator<URI> remaining = urls().iterator();
+		return firstResult(() -> {
+			URI url = remaining.next();
+			return new Outcome<>(url, () -> attempt.execute(url));
+		});
+	}
+
+	/**
+	 * Works like {@link #executeWithFailover}, but also asks the next server while a
+	 * server is silent. The attempts may therefore run concurrently, and may outlast this
+	 * method.
+	 */
+	<T> T read(Attempt<URI, T> attempt) {
+		if (!hasSeveral()) {
+			return executeWithFailover(attempt);
+		}
+		return firstResult(new StaggeredAttempts<>(this.urls, attempt)::next);
+	}
+
+	private <T> T firstResult(Supplier<Outcome<T>> outcomes) {
 		StringJoiner failures = new StringJoiner("; ");
-		for (URI url : List.copyOf(this.urls)) {
+		for (int i = 0; i < this.urls.size(); i++) {
+			Outcome<T> outcome = outcomes.get();
+			URI url = outcome.url();
 			try {
-				T result = attempt.execute(url);
+				T result = outcome.result().get();
 				prefer(url);
 				return result;
 			}
@@ -76,9 +106,9 @@ final class ServerFailover {
 	 * Returns the best available response, as {@link Api#read} defines it.
 	 */
 	Response readBest(Attempt<URI, Response> read) {
-		Map<URI, Response> rejected = new LinkedHashMap<>();
+		Map<URI, Response> rejected = Collections.synchronizedMap(new LinkedHashMap<>());
 		try {
-			return executeWithFailover((url) -> {
+			return read((url) -> {
 				Response response = read.execute(url);
 				if (response.isImpaired()) {
 					rejected.put(url, response);

@@ -160,16 +160,19 @@ public final class LockCommand extends Subcommand implements Callable<Integer> {
 					environment.getOrDefault("ROSTER_CONSOLE_LOCKSERVICE", ""));
 		}
 		List<URI> urls = configured.isBlank() ? server.urls() : ServerOptions.parse(configured);
-		Api.Response response = probeWithRetry(server.createApi(urls));
+		Api api = server.createApi(urls);
+		Api.Response response = probeWithRetry(api);
 		if (response.status() == HttpURLConnection.HTTP_NOT_FOUND && configured.isBlank()) {
 			// This is a standalone registry-server, so try lock-service on the same host.
-			urls = urls.stream()
+			urls = api.servers()
+				.stream()
 				.map((url) -> URI.create(url.getScheme() + "://" + url.getHost() + ":" + LOCK_SERVICE_PORT))
 				.toList();
-			response = probeWithRetry(server.createApi(urls));
+			api = server.createApi(urls);
+			response = probeWithRetry(api);
 		}
 		response.requireSuccess();
-		return urls;
+		return api.servers();
 	}
 
 	/** A server that does not respond may be restarting. */
