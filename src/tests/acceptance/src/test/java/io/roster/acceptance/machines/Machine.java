@@ -1,13 +1,17 @@
 package io.roster.acceptance.machines;
 
 import java.net.URI;
+import java.net.http.HttpRequest;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 
+import io.roster.acceptance.ApiKeys;
 import io.roster.acceptance.FreePorts;
+import io.roster.acceptance.Host;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.status.EnsembleStatus;
@@ -16,6 +20,9 @@ import io.roster.ensemble.status.MemberStatus;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A machine with {@code roster.jar}. It keeps its ports and its data directory when the
@@ -30,7 +37,11 @@ public final class Machine implements AutoCloseable {
 
 	private static final int LINES_IN_A_FAILURE = 30;
 
+	private static final String KEY = ApiKeys.random();
+
 	private final int id;
+
+	private final Host host;
 
 	private final Path dataDir;
 
@@ -51,7 +62,8 @@ public final class Machine implements AutoCloseable {
 	/** The length of the output of the earlier processes, which share the log file. */
 	private int earlierOutput;
 
-	Machine(int id, Path dataDir, Path logs) {
+	Machine(int id, Host host, Path dataDir, Path logs) {
+		this.host = host;
 		this.id = id;
 		this.dataDir = dataDir;
 		this.logs = logs;
@@ -66,12 +78,24 @@ public final class Machine implements AutoCloseable {
 	}
 
 	public URI uri(String path) {
-		return URI.create("http://127.0.0.1:" + this.httpPort + path);
+		return URI.create("http://" + this.host.address() + ":" + this.httpPort + path);
 	}
 
 	/** Returns this machine's entry in the list of members. */
 	String entry() {
-		return "127.0.0.1:%d:%d;127.0.0.1:%d".formatted(this.quorumPort, this.electionPort, this.clientPort);
+		return "%s:%d:%d;%s".formatted(this.host.address(), this.quorumPort, this.electionPort, clientAddress());
+	}
+
+	Host host() {
+		return this.host;
+	}
+
+	MemberAddress clientAddress() {
+		return new MemberAddress(this.host.address(), this.clientPort);
+	}
+
+	int quorumPort() {
+		return this.quorumPort;
 	}
 
 	/**
@@ -102,8 +126,19 @@ public final class Machine implements AutoCloseable {
 			throw new IllegalStateException(this + " is already running");
 		}
 		this.earlierOutput = (this.process != null) ? this.process.output().length() : 0;
-		this.process = RunningApplication.launchJar(jar, WrongClock.host(this.clockOffset), this.httpPort, this.logs,
-				properties);
+		List<String> command = new ArrayList<>(this.host.command());
+		command.addAll(WrongClock.host(this.clockOffset).command());
+		List<String> settings = new ArrayList<>(List.of(properties));
+		if (needsKey()) {
+			settings.addAll(ApiKeys.properties(0, "operator", "operator", KEY).toList());
+		}
+		this.process = RunningApplication.launchJar(jar, new Host(this.host.address(), command), this.httpPort,
+				this.logs, settings.toArray(String[]::new));
+	}
+
+	/** Roster listens on a network only with credentials. */
+	private boolean needsKey() {
+		return !this.host.equals(Host.LOOPBACK);
 	}
 
 	boolean isRunning() {
@@ -117,7 +152,7 @@ public final class Machine implements AutoCloseable {
 
 	/** Returns what this machine's ZooKeeper member says about itself. */
 	MemberStatus member() {
-		MemberAddress address = new MemberAddress(MemberAddress.LOOPBACK, this.clientPort);
+		MemberAddress address = clientAddress();
 		return EnsembleStatus.of(List.of(address), Duration.ofSeconds(5))
 			.members()
 			.stream()
@@ -138,6 +173,25 @@ public final class Machine implements AutoCloseable {
 		if (!isRunning()) {
 			throw failure("has ended", null);
 		}
+	}
+
+	/** Returns the findings about the ensemble that this machine's status shows. */
+	List<JsonNode> findings() {
+		HttpRequest.Builder request = HttpRequest.newBuilder(uri("/api/v1/ensemble"));
+		if (needsKey()) {
+			request.header("Authorization", "Bearer " + KEY);
+		}
+		Http.Answer answer = Http.send(request);
+		assertThat(answer.status()).as("the answer of %s: %s", this, answer.body()).isEqualTo(200);
+		return List.copyOf(answer.json().required("findings").values());
+	}
+
+	/** Waits until this machine's status has no finding about the ensemble. */
+	void awaitQuiet() {
+		Awaitility.await("a quiet status of " + this)
+			.atMost(BOUND)
+			.pollInterval(POLL)
+			.untilAsserted(() -> assertThat(findings()).isEmpty());
 	}
 
 	/** Waits for a condition, and fails with the end of this machine's log. */

@@ -19,7 +19,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 /**
  * An installation grows from one machine to three, and then suffers one random fault
  * after the other, under load. After each fault, all machines must serve again, with
- * every acknowledged write and the same data, and the fencing tokens must have risen.
+ * every acknowledged write and the same data, and the fencing tokens must have risen. The
+ * status must be quiet again.
  */
 @Tag("faults")
 class MachineFaultsIT {
@@ -87,7 +88,8 @@ class MachineFaultsIT {
 			assertThat(machine.output()).as("the log of %s", machine)
 				.doesNotContain("The data of the ZooKeeper members differs");
 			assertThat(Http.get(machine.uri("/api/v1/ensemble")).body()).contains("findings")
-				.doesNotContain("data-differs", "certificate-expire");
+				.doesNotContain("data-differs", "certificate-expire", "port-blocked");
+			machine.awaitQuiet();
 		}
 		log.info("All machines agree: {}", ledger);
 	}

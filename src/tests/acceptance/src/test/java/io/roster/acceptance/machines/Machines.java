@@ -3,13 +3,15 @@ package io.roster.acceptance.machines;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
+import io.roster.acceptance.Host;
 import io.roster.ensemble.status.MemberStatus.Role;
 import org.awaitility.Awaitility;
 
-/** The machines of one list of members, on free loopback ports. */
+/** The machines of one list of members, on free ports. */
 public final class Machines implements AutoCloseable {
 
 	private final List<Machine> all;
@@ -21,8 +23,12 @@ public final class Machines implements AutoCloseable {
 	 * @param logs the folder for the logs
 	 */
 	public Machines(int count, Path disks, Path logs) {
+		this(count, (id) -> Host.LOOPBACK, disks, logs);
+	}
+
+	Machines(int count, IntFunction<Host> hosts, Path disks, Path logs) {
 		this.all = IntStream.rangeClosed(1, count)
-			.mapToObj((id) -> new Machine(id, disks.resolve("machine-" + id).resolve("data"), logs))
+			.mapToObj((id) -> new Machine(id, hosts.apply(id), disks.resolve("machine-" + id).resolve("data"), logs))
 			.toList();
 	}
 

@@ -4,6 +4,7 @@
  * {@code Machines} starts the processes, and {@code Users} writes values and takes locks
  * at each of them. The tests of upgrades use both. {@code MachineFaultsIT} adds random
  * faults: read it first. {@code Fault} lists the faults, and {@code Round} causes them.
+ * {@code PartialFaultsIT} has the faults that leave a machine running.
  */
 @NullMarked
 package io.roster.acceptance.machines;
