@@ -33,7 +33,7 @@ record Fault(String name, String place, Happening happening) {
 		Dice dice = new Dice(random);
 		List<Replica> linked = replicas.stream().filter(Replica::hasLinks).toList();
 		Stream<Fault> ofReplicas = Stream.of("killed", "suspended").map((kind) -> ofReplica(kind, dice, replicas));
-		Stream<Fault> ofLinks = Stream.of("cut", "stalled", "delayed", "lagging")
+		Stream<Fault> ofLinks = Stream.of("cut", "flapping", "stalled", "delayed", "lagging")
 			.map((kind) -> ofReplica(kind, dice, linked));
 		Duration time = dice.between(1_000, 4_000);
 		Fault ofLeader = new Fault("leader stopped", "ensemble", () -> members.stopTheLeader(time));
@@ -55,6 +55,7 @@ record Fault(String name, String place, Happening happening) {
 			case "killed" -> new Fault("replica killed", process, () -> replica.killAndRestart(dice.shorter(any)));
 			case "suspended" -> new Fault("replica suspended", process, () -> replica.suspend(beyond));
 			case "cut" -> new Fault("link cut", link, () -> replica.cut(any));
+			case "flapping" -> new Fault("link flaps", link, () -> replica.flap(beyond));
 			case "stalled" -> new Fault("link stalled", link, () -> replica.stall(any));
 			case "delayed" -> new Fault("link delayed", link, () -> replica.delay(small, small, beyond));
 			default -> new Fault("replica lags", link, () -> replica.delay(Duration.ZERO, large, beyond));

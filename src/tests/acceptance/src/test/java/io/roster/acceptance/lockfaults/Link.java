@@ -13,11 +13,12 @@ import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.roster.acceptance.Host;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The way from a replica to one member. It can be cut (connections break and are
  * refused), stalled (nothing passes, and all of it passes later, as with packets that are
- * sent again), and slow in one direction or both.
+ * sent again), and slow in one direction or both. It can also flap.
  */
 final class Link implements AutoCloseable {
 
@@ -39,6 +40,8 @@ final class Link implements AutoCloseable {
 	private boolean cut;
 
 	private boolean stalled;
+
+	private @Nullable ListingTrap trap;
 
 	private Duration delayToMember = Duration.ZERO;
 
@@ -73,6 +76,18 @@ final class Link implements AutoCloseable {
 		this.lines.forEach(Line::close);
 	}
 
+	/** Breaks the connections now, and again whenever the trap snaps. */
+	void flap(ListingTrap newTrap) {
+		synchronized (this) {
+			this.trap = newTrap;
+		}
+		this.lines.forEach(Line::close);
+	}
+
+	private synchronized boolean isTrapped(byte[] request, int length) {
+		return this.trap != null && this.trap.snaps(request, length);
+	}
+
 	synchronized void stall() {
 		this.stalled = true;
 	}
@@ -86,6 +101,7 @@ final class Link implements AutoCloseable {
 	synchronized void heal() {
 		this.cut = false;
 		this.stalled = false;
+		this.trap = null;
 		delay(Duration.ZERO, Duration.ZERO);
 		notifyAll();
 	}
@@ -167,6 +183,9 @@ final class Link implements AutoCloseable {
 				InputStream in = (toMember ? this.replica : this.upstream).getInputStream();
 				OutputStream out = (toMember ? this.upstream : this.replica).getOutputStream();
 				for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
+					if (toMember && isTrapped(buffer, read)) {
+						break;
+					}
 					pass(toMember, this);
 					out.write(buffer, 0, read);
 				}

@@ -100,6 +100,7 @@ class LockFaultsIT {
 			try {
 				replicas.forEach(Replica::awaitReady);
 				faults = runClients(replicas, members, hosts);
+				replicas.forEach(LockFaultsIT::assertRecovered);
 				awaitEmptyQueues(members);
 				logs = members.stopAndReadLogs(ROOT);
 			}
@@ -117,6 +118,11 @@ class LockFaultsIT {
 		log.info("seed {}: {}; faults: {}", this.seed, summary, faults);
 		assertThat(violations).as("seed %d, see %s", this.seed, this.report).isEmpty();
 		assertThat(summary.granted()).isPositive();
+	}
+
+	private static void assertRecovered(Replica replica) {
+		replica.awaitReady();
+		assertThat(replica.output()).doesNotContain("jute.maxbuffer of", "lost its data");
 	}
 
 	/** Partitions that do not happen prove nothing. */
@@ -159,6 +165,9 @@ class LockFaultsIT {
 		IntStream.range(0, REST_CLIENTS)
 			.mapToObj((i) -> new RestClient("rest-" + i, this.seed - 1 - i, urls, run))
 			.forEach((client) -> threads.add(new Thread(client, client.name())));
+		List<CuratorClient> curators = List.of(new CuratorClient(members.connectString(), true, this.seed, this.over),
+				new CuratorClient(members.connectString(), false, -this.seed, this.over));
+		curators.forEach((client) -> threads.add(new Thread(client, "curator")));
 		threads.forEach((thread) -> {
 			thread.setDaemon(true);
 			thread.start();
@@ -175,6 +184,8 @@ class LockFaultsIT {
 				thread.join(Math.max(1, TimeUnit.NANOSECONDS.toMillis(end - System.nanoTime())));
 			}
 			javaClients.forEach(JavaClient::close);
+			curators.forEach(CuratorClient::close);
+			log.info("Curator got {} locks", curators.stream().mapToInt(CuratorClient::grants).sum());
 		}
 	}
 

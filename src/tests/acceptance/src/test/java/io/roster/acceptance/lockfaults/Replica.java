@@ -94,6 +94,17 @@ final class Replica implements AutoCloseable {
 		healAfter(time);
 	}
 
+	/** Breaks the connection, and twice more while the replica lists the locks. */
+	void flap(Duration time) {
+		ListingTrap trap = new ListingTrap("/locks", 2);
+		this.links.forEach((link) -> link.flap(trap));
+		healAfter(time);
+	}
+
+	String output() {
+		return this.process.output();
+	}
+
 	void stall(Duration time) {
 		this.links.forEach(Link::stall);
 		healAfter(time);

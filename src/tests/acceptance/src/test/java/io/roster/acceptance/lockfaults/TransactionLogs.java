@@ -16,6 +16,7 @@ import org.apache.jute.Record;
 import org.apache.zookeeper.ZooDefs.OpCode;
 import org.apache.zookeeper.server.persistence.FileTxnLog;
 import org.apache.zookeeper.server.persistence.TxnLog;
+import org.apache.zookeeper.txn.CloseSessionTxn;
 import org.apache.zookeeper.txn.CreateContainerTxn;
 import org.apache.zookeeper.txn.CreateTxn;
 import org.apache.zookeeper.txn.DeleteTxn;
@@ -80,7 +81,7 @@ final class TransactionLogs {
 		FileTxnLog log = new FileTxnLog(member.toFile());
 		try (TxnLog.TxnIterator each = log.read(1)) {
 			while (each.getHeader() != null) {
-				// A session that begins or ends has a record, or none, of no interest.
+				// The end of a session can be without a record.
 				if (each.getTxn() != null) {
 					transactions.computeIfAbsent(each.getHeader().getZxid(), (zxid) -> new ArrayList<>())
 						.add(each.getTxn());
@@ -104,6 +105,9 @@ final class TransactionLogs {
 		}
 		else if (transaction instanceof DeleteTxn delete) {
 			deleted(zxid, delete.getPath());
+		}
+		else if (transaction instanceof CloseSessionTxn close) {
+			close.getPaths2Delete().forEach((path) -> deleted(zxid, path));
 		}
 		else if (transaction instanceof MultiTxn multi
 				&& multi.getTxns().stream().noneMatch((part) -> part.getType() == OpCode.error)) {

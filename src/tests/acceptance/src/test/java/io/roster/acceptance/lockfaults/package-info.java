@@ -8,13 +8,14 @@
  * <p>
  * Two replicas of the lock service, three ZooKeeper members and sixteen clients, in Java
  * and over HTTP, run as processes. They share eight locks of all kinds, with TTLs of 2 to
- * 4 s, while an operator changes permits and kinds.
+ * 4 s, while an operator changes permits and kinds. Two clients with Curator wait in the
+ * queues of the mutexes. The replicas cannot read the nodes of one of them.
  * <p>
  * Up to three faults happen at once:
  * <ul>
  * <li>A replica is killed and restarted, or suspended for longer than a TTL.</li>
  * <li>The connection of a replica to ZooKeeper is cut, stalled, delayed, or slow in one
- * direction.</li>
+ * direction. Or it breaks repeatedly while the replica lists the locks.</li>
  * <li>ZooKeeper's leader stops and starts again, or is suspended.</li>
  * <li>Packets are lost between hosts, in one or both directions. This needs Linux, root
  * and iproute2; otherwise the test only logs a warning.</li>
