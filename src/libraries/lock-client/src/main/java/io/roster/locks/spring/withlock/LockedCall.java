@@ -30,6 +30,8 @@ import io.roster.locks.spring.withlock.SkippedOccurrences.Reason;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aop.interceptor.ExposeInvocationInterceptor;
+
 /**
  * A single call of a {@code @WithLock} method, from the wait for its locks until their
  * release. The call reuses the locks that enclosing calls and transactions already hold,
@@ -372,13 +374,15 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Proceeds with the invocation while this call is bound to the current thread.
+	 * Proceeds with the invocation while this call is bound to the current thread. Also
+	 * exposes the invocation again, which aspects need: a reactive method continues after
+	 * its proxy has returned.
 	 */
 	@Nullable Object proceed(MethodInvocation invocation) throws Throwable {
 		LockedCall previousCall = CURRENT.get();
 		CURRENT.set(this);
 		try {
-			return invocation.proceed();
+			return ExposeInvocationInterceptor.INSTANCE.invoke(invocation);
 		}
 		finally {
 			CURRENT.set(previousCall);
