@@ -60,7 +60,12 @@
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- @WithLock, for applications with transactions, with fencing, with publishers, and with coroutines. -->
+    <!-- @WithLock, for applications with transactions, with controllers, with fencing, with publishers, and with coroutines. -->
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-web</artifactId>
+      <optional>true</optional>
+    </dependency>
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-jdbc</artifactId>

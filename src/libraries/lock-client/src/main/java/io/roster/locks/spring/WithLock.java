@@ -24,7 +24,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * transaction, the caller's transaction, and any returned {@code CompletableFuture},
  * {@code Mono} or {@code Flux}. A transaction whose lock has been lost does not commit.
  * Methods that return a publisher and suspending functions run on subscription, and do
- * not block a thread while they wait for the lock.
+ * not block a thread while they wait for the lock. Any other work in the result, such as
+ * a {@code Callable}, runs without the lock, and causes a warning.
  * <p>
  * If the caller cancels, the lock lasts until the method's coroutine or future has ended.
  * A cancelled publisher does not report the end of its work, so its lock is released even
@@ -92,6 +93,15 @@ public @interface WithLock {
 	 * @return a duration or a property placeholder
 	 */
 	String keepAtLeast() default "";
+
+	/**
+	 * Whether the result is meant to do its work without the lock, as an endless stream
+	 * of events does. The lock does not last for a result such as a {@code Callable}, a
+	 * {@code DeferredResult} or a {@code ResponseEntity<Flux>}, so a warning names the
+	 * method. This attribute only switches the warning off.
+	 * @return whether the returned work needs no lock
+	 */
+	boolean returnsUnlockedWork() default false;
 
 	/**
 	 * The action to take when the lock is not free.

@@ -82,8 +82,9 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * Invokes the method under its locks. A reactive method acquires the locks on
 	 * subscription, and any other method blocks the caller while it waits for them. If
 	 * the return type is {@link CompletableFuture} or {@link CompletionStage}, a
-	 * {@link LockException} is returned as a failed future, and a skipped call or a
-	 * {@code null} result as a future of {@code null}.
+	 * {@link LockException} is returned as a failed future, here or by
+	 * {@link FailedFutures}, and a skipped call or a {@code null} result as a future of
+	 * {@code null}.
 	 */
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
@@ -94,7 +95,7 @@ public final class LockInterceptor implements MethodInterceptor {
 			return ReactiveCalls.invokeUnderLock(() -> prepareCall(method, invocation),
 					(ProxyMethodInvocation) invocation);
 		}
-		if (method.resultType() != CompletableFuture.class && method.resultType() != CompletionStage.class) {
+		if (!FailedFutures.isFuture(method.resultType())) {
 			return invokeUnderLock(method, invocation);
 		}
 		try {
@@ -105,6 +106,9 @@ public final class LockInterceptor implements MethodInterceptor {
 			return result;
 		}
 		catch (LockException ex) {
+			if (method.isRetryable() && FailedFutures.encloses(invocation)) {
+				throw ex;
+			}
 			return CompletableFuture.failedFuture(ex);
 		}
 	}
@@ -205,6 +209,7 @@ public final class LockInterceptor implements MethodInterceptor {
 				throw new IllegalStateException(call.method
 						+ " returns a publisher, which would run without the lock. Declare it as the return type");
 			}
+			call.method.returnedWork().checkResult(result);
 			return result;
 		}
 		finally {
@@ -256,6 +261,7 @@ public final class LockInterceptor implements MethodInterceptor {
 				result.completeExceptionally(failure);
 			}
 			else {
+				call.method.returnedWork().checkResult(value);
 				result.complete(value);
 			}
 		}));

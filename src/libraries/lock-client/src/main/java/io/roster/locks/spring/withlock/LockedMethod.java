@@ -1,6 +1,7 @@
 package io.roster.locks.spring.withlock;
 
 import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.time.Duration;
@@ -25,6 +26,7 @@ import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationAttributes;
 import org.springframework.core.annotation.MergedAnnotations;
+import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.Scheduled;
@@ -56,6 +58,10 @@ final class LockedMethod {
 
 	private final Duration keepAtLeast;
 
+	private final ReturnedWork returnedWork;
+
+	private final boolean isRetryable;
+
 	/**
 	 * Parses and validates the method's annotation, resolving its placeholders. By
 	 * default, {@code keepAtLeast} is zero, and the maximum wait is zero for a scheduled
@@ -74,11 +80,19 @@ final class LockedMethod {
 		Duration defaultMaxWait = this.isScheduled ? Duration.ZERO : null;
 		this.maxWait = parseDuration("maxWait", environment).orElse(defaultMaxWait);
 		this.keepAtLeast = parseDuration("keepAtLeast", environment).orElse(Duration.ZERO);
+		this.returnedWork = new ReturnedWork(method, this.annotation.getBoolean("returnsUnlockedWork"));
+		this.isRetryable = hasRetryable(method) || hasRetryable(method.getDeclaringClass());
 		validate(annotationType);
 	}
 
 	static boolean isClassPresent(String className) {
 		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
+	}
+
+	/** Uses the annotation's name, because Spring Framework 6 lacks the annotation. */
+	private static boolean hasRetryable(AnnotatedElement element) {
+		return MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY)
+			.isPresent("org.springframework.resilience.annotation.Retryable");
 	}
 
 	private Optional<Duration> parseDuration(String attribute, Environment environment) {
@@ -165,6 +179,14 @@ final class LockedMethod {
 
 	Duration keepAtLeast() {
 		return this.keepAtLeast;
+	}
+
+	ReturnedWork returnedWork() {
+		return this.returnedWork;
+	}
+
+	boolean isRetryable() {
+		return this.isRetryable;
 	}
 
 	boolean isReactive() {

@@ -68,7 +68,7 @@ final class ReactiveCalls {
 			return Mono.fromFuture(call.begin(caller, transactionLocks), true);
 		});
 		return granted.filter((mayRun) -> mayRun)
-			.flatMapMany((mayRun) -> proceed(call, invocation)
+			.flatMapMany((mayRun) -> proceed(call, invocation).doOnNext(call.method.returnedWork()::checkResult)
 				.contextWrite(Context.of(LockedCall.class, call, HeldLock.class, call.firstLock())));
 	}
 

@@ -3,9 +3,11 @@ package io.roster.locks.spring.withlock;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import org.jspecify.annotations.Nullable;
@@ -54,7 +56,8 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	 * Validates the bean's locked methods and, if it has any, records that the
 	 * application uses {@code @WithLock} and adds {@link TransactionHolds} as the bean's
 	 * last advice. Also adds the {@link CallOrigin} recorder as the first advice if such
-	 * a bean is already a proxy and is not frozen. Other beans are left unchanged.
+	 * a bean is already a proxy and is not frozen, and likewise {@link FailedFutures} if
+	 * it has retries. Other beans are left unchanged.
 	 * @throws IllegalStateException if an annotation is invalid, or if a scheduled locked
 	 * method has no proxy
 	 */
@@ -74,6 +77,9 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
 			proxy.addAdvisor(0, this.annotation.createAdvisor(CallOrigin.createRecorder(beanName, this.detector)));
+			if (methods.stream().anyMatch(LockedMethod::isRetryable)) {
+				proxy.addAdvisor(0, this.annotation.createAdvisor(new FailedFutures()));
+			}
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
 	}
@@ -100,6 +106,13 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		if (AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
 			ReflectionUtils.doWithMethods(type, (method) -> methods.add(this.annotation.parse(method, type)),
 					ReflectionUtils.USER_DECLARED_METHODS.and(this.annotation::isPresentOn));
+		}
+		// A method is found once for each declaration that it overrides.
+		Set<Method> checked = new HashSet<>();
+		for (LockedMethod method : methods) {
+			if (checked.add(method.method())) {
+				method.returnedWork().checkDeclaration();
+			}
 		}
 		return methods;
 	}

@@ -1,0 +1,187 @@
+package io.roster.locks.spring.withlock;
+
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+import org.springframework.core.KotlinDetector;
+import org.springframework.core.MethodParameter;
+import org.springframework.core.ReactiveAdapterRegistry;
+import org.springframework.core.ResolvableType;
+import org.springframework.http.HttpEntity;
+import org.springframework.util.ClassUtils;
+
+/**
+ * Warns once if a {@code @WithLock} method returns work that runs after the lock has been
+ * released. The declared type is checked at the start. A type such as {@code Object} or
+ * {@code ResponseEntity<?>} shows nothing, so the results are checked as well.
+ */
+final class ReturnedWork {
+
+	private static final Logger log = LoggerFactory.getLogger(ReturnedWork.class);
+
+	private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
+
+	/** Named, because the application may lack their libraries. */
+	private static final Set<String> WORK_TYPES = Set.of("java.util.concurrent.Callable", "java.util.concurrent.Future",
+			"java.util.concurrent.CompletionStage", "java.util.concurrent.Flow$Publisher",
+			"java.util.stream.BaseStream", "org.reactivestreams.Publisher", "kotlin.Function",
+			"kotlin.sequences.Sequence", KOTLIN_FLOW, "kotlinx.coroutines.Job",
+			"kotlinx.coroutines.channels.ReceiveChannel",
+			"org.springframework.web.context.request.async.DeferredResult",
+			"org.springframework.web.context.request.async.WebAsyncTask",
+			"org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
+			"org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody",
+			"org.springframework.web.servlet.function.AsyncServerResponse");
+
+	private static final boolean HAS_HTTP_ENTITY = LockedMethod.isClassPresent("org.springframework.http.HttpEntity");
+
+	private static final ClassValue<Boolean> CARRIES_WORK = new ClassValue<>() {
+
+		@Override
+		protected Boolean computeValue(Class<?> type) {
+			boolean isFunction = type.isAnnotationPresent(FunctionalInterface.class) || ClassUtils.isLambdaClass(type);
+			return isFunction || isWorkType(type)
+					|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
+		}
+
+	};
+
+	private final Method method;
+
+	private final @Nullable Class<?> declaredWork;
+
+	private final boolean isIntended;
+
+	private final AtomicBoolean hasWarnedOfResult = new AtomicBoolean();
+
+	/**
+	 * Inspects the declared return type of a method.
+	 * @param isIntended whether the annotation accepts that work runs without the lock
+	 */
+	ReturnedWork(Method method, boolean isIntended) {
+		this.method = method;
+		this.declaredWork = findDeclaredWork(method);
+		this.isIntended = isIntended;
+	}
+
+	private static @Nullable Class<?> findDeclaredWork(Method method) {
+		try {
+			ResolvableType result = ResolvableType.forMethodParameter(new MethodParameter(method, -1));
+			if (lockLastsFor(result.toClass(), method)) {
+				return findInTypeArguments(result, new HashSet<>());
+			}
+			return findInType(result, new HashSet<>());
+		}
+		catch (TypeNotPresentException | NoClassDefFoundError ex) {
+			// A type argument can name a class of an optional library.
+			log.debug("The return type of {} cannot be inspected", method, ex);
+			return null;
+		}
+	}
+
+	private static boolean lockLastsFor(Class<?> result, Method method) {
+		if (KotlinDetector.isSuspendingFunction(method)) {
+			return result.getName().equals(KOTLIN_FLOW);
+		}
+		// A plain Future is only allowed with @Async, where it is already complete.
+		boolean isFuture = result == CompletableFuture.class || result == CompletionStage.class
+				|| result == Future.class;
+		return isFuture || LockedMethod.isReactive(method);
+	}
+
+	/**
+	 * The visited types end the search in a type such as {@code Enum<E extends Enum<E>>}.
+	 */
+	private static @Nullable Class<?> findInType(ResolvableType type, Set<String> visited) {
+		if (!visited.add(type.toString()) || type.toClass() == Class.class) {
+			return null;
+		}
+		if (type.isArray()) {
+			return findInType(type.getComponentType(), visited);
+		}
+		if (CARRIES_WORK.get(type.toClass())) {
+			return type.toClass();
+		}
+		return findInTypeArguments(type, visited);
+	}
+
+	private static @Nullable Class<?> findInTypeArguments(ResolvableType type, Set<String> visited) {
+		for (ResolvableType argument : type.getGenerics()) {
+			Class<?> work = findInType(argument, visited);
+			if (work != null) {
+				return work;
+			}
+		}
+		return null;
+	}
+
+	private static boolean isWorkType(@Nullable Class<?> type) {
+		if (type == null) {
+			return false;
+		}
+		return WORK_TYPES.contains(type.getName()) || isWorkType(type.getSuperclass())
+				|| Arrays.stream(type.getInterfaces()).anyMatch(ReturnedWork::isWorkType);
+	}
+
+	/**
+	 * Warns if the declared return type carries work. Called once, at the start.
+	 */
+	void checkDeclaration() {
+		if (this.declaredWork != null && !this.isIntended) {
+			warn(this.declaredWork.getSimpleName());
+		}
+	}
+
+	/**
+	 * Warns about the first result that carries work, unless the declaration shows it.
+	 * @param result the return value, or a value of the returned future or publisher
+	 */
+	void checkResult(@Nullable Object result) {
+		if (this.declaredWork != null || this.isIntended) {
+			return;
+		}
+		Object content = unwrap(result);
+		if (content != null && CARRIES_WORK.get(content.getClass()) && !this.hasWarnedOfResult.getAndSet(true)) {
+			warn(nameOf(content.getClass()));
+		}
+	}
+
+	private static @Nullable Object unwrap(@Nullable Object result) {
+		if (result instanceof Optional<?> optional) {
+			return unwrap(optional.orElse(null));
+		}
+		if (HAS_HTTP_ENTITY && result instanceof HttpEntity<?> entity) {
+			return entity.getBody();
+		}
+		return result;
+	}
+
+	private static String nameOf(Class<?> type) {
+		List<Class<?>> interfaces = List.of(type.getInterfaces());
+		if (ClassUtils.isLambdaClass(type) && !interfaces.isEmpty()) {
+			return interfaces.get(0).getSimpleName();
+		}
+		return ClassUtils.getShortName(type);
+	}
+
+	private void warn(String workType) {
+		log.warn(
+				"{} returns a {}, whose work runs after the lock is released. Put @WithLock on a method of another "
+						+ "bean that does this work, and call that method from the {}. If the work needs no lock, set "
+						+ "returnsUnlockedWork = true",
+				ClassUtils.getQualifiedMethodName(this.method), workType, workType);
+	}
+
+}

@@ -1,0 +1,199 @@
+package io.roster.locks.spring.withlock;
+
+import java.lang.reflect.Method;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.roster.locks.spring.WithLock;
+import io.roster.locks.spring.WithLockAutoConfiguration;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Flux;
+import reactor.core.publisher.Mono;
+
+import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.http.ResponseEntity;
+import org.springframework.util.ClassUtils;
+import org.springframework.web.context.request.async.DeferredResult;
+import org.springframework.web.context.request.async.WebAsyncTask;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** Isolated, because other tests start applications, which reset the logging. */
+@Isolated
+class ReturnedWorkTests {
+
+	private final Logger logger = (Logger) LoggerFactory.getLogger(ReturnedWork.class);
+
+	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
+
+	@BeforeEach
+	void record() {
+		this.log.start();
+		this.logger.addAppender(this.log);
+	}
+
+	@AfterEach
+	void stopRecording() {
+		this.logger.detachAppender(this.log);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "entityOfFlux, Flux", "monoOfEntityOfFlux, Flux", "callable, Callable", "task, Export",
+			"deferred, DeferredResult", "webTask, WebAsyncTask", "runnable, Runnable", "function, Function",
+			"futures, CompletableFuture", "futureOfStream, Stream", "array, Runnable", "wildcard, Mono" })
+	void aDeclaredTypeWithWorkGetsOneWarning(String name, String workType) {
+		ReturnedWork work = new ReturnedWork(method(name), false);
+		work.checkDeclaration();
+		work.checkResult(Flux.just("a"));
+		assertThat(warnings()).singleElement().asString().contains("Results." + name + " returns a " + workType + ",");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "nothing", "text", "entity", "mono", "flux", "future", "stage", "asyncFuture", "lists",
+			"constant", "comparable", "projection", "type", "anything" })
+	void otherTypesGetNoWarning(String name) {
+		new ReturnedWork(method(name), false).checkDeclaration();
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void theFirstResultWithWorkGetsAWarningIfItsTypeIsNotDeclared() {
+		ReturnedWork work = new ReturnedWork(method("anything"), false);
+		work.checkResult(null);
+		work.checkResult(Optional.empty());
+		work.checkResult(ResponseEntity.ok("text"));
+		assertThat(warnings()).isEmpty();
+		Callable<String> export = () -> "text";
+		work.checkResult(ResponseEntity.ok(export));
+		work.checkResult(export);
+		assertThat(warnings()).singleElement().asString().contains("Results.anything returns a Callable,");
+	}
+
+	@Test
+	void anApplicationStartsAndWarnsOfEachMethodOnceUnlessItsAnnotationAcceptsTheWork() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class))
+			.withBean("one", Exports.class)
+			.withBean("other", Exports.class)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(warnings()).singleElement()
+			.asString()
+			.contains("Exports.export returns a Callable", "Put @WithLock on", "returnsUnlockedWork = true");
+	}
+
+	private List<String> warnings() {
+		return this.log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+	}
+
+	private static Method method(String name) {
+		return ClassUtils.getMethod(Results.class, name);
+	}
+
+	interface Results {
+
+		ResponseEntity<Flux<String>> entityOfFlux();
+
+		Mono<ResponseEntity<Flux<String>>> monoOfEntityOfFlux();
+
+		Callable<String> callable();
+
+		Export task();
+
+		DeferredResult<String> deferred();
+
+		WebAsyncTask<String> webTask();
+
+		Runnable runnable();
+
+		Function<String, String> function();
+
+		Map<String, List<CompletableFuture<String>>> futures();
+
+		CompletableFuture<Stream<String>> futureOfStream();
+
+		Runnable[] array();
+
+		Optional<? extends Mono<String>> wildcard();
+
+		void nothing();
+
+		String text();
+
+		ResponseEntity<String> entity();
+
+		Mono<ResponseEntity<String>> mono();
+
+		Flux<String> flux();
+
+		CompletableFuture<String> future();
+
+		CompletionStage<String> stage();
+
+		Future<String> asyncFuture();
+
+		List<List<String>> lists();
+
+		Enum<?> constant();
+
+		<T extends Comparable<T>> List<T> comparable();
+
+		Projection projection();
+
+		Class<? extends Runnable> type();
+
+		ResponseEntity<?> anything();
+
+	}
+
+	abstract static class Export implements Callable<String> {
+
+	}
+
+	/** Has one method, as Spring Data's projections often do. */
+	interface Projection {
+
+		String getName();
+
+	}
+
+	static class BaseExports {
+
+		@WithLock("export")
+		Callable<String> export() {
+			return () -> "base";
+		}
+
+	}
+
+	static class Exports extends BaseExports {
+
+		@Override
+		Callable<String> export() {
+			return () -> "text";
+		}
+
+		@WithLock(value = "events", returnsUnlockedWork = true)
+		ResponseEntity<Flux<String>> events() {
+			return ResponseEntity.ok(Flux.never());
+		}
+
+	}
+
+}

@@ -1,0 +1,200 @@
+package io.roster.databasetests;
+
+import java.lang.reflect.Method;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Function;
+
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.read.ListAppender;
+import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockTimeoutException;
+import io.roster.locks.spring.WithLock;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.slf4j.LoggerFactory;
+import reactor.core.publisher.Mono;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.resilience.annotation.EnableResilientMethods;
+import org.springframework.resilience.annotation.Retryable;
+import org.springframework.resilience.retry.MethodRetryPredicate;
+import org.springframework.scheduling.annotation.Async;
+import org.springframework.scheduling.annotation.EnableAsync;
+import org.springframework.test.context.support.TestPropertySourceUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** What a caller gets from a locked method that returns a future, or other work. */
+class ReturnedFuturesTests {
+
+	private static final Duration BOUND = Duration.ofSeconds(30);
+
+	private static final AtomicInteger failures = new AtomicInteger();
+
+	private static ConfigurableApplicationContext application;
+
+	private static Payments payments;
+
+	@BeforeAll
+	static void start() {
+		StandardEnvironment environment = new StandardEnvironment();
+		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
+				"spring.main.banner-mode=off", "spring.main.web-application-type=none",
+				"spring.autoconfigure.exclude=org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration");
+		application = new SpringApplicationBuilder(Application.class).environment(environment).run();
+		payments = application.getBean(Payments.class);
+	}
+
+	@AfterAll
+	static void stop() {
+		application.close();
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "ASYNC_WITH_RETRIES", "WITH_RETRIES" })
+	void aRetryableFutureIsRepeatedUntilItsLockIsFree(Way way) throws InterruptedException {
+		failures.set(0);
+		CompletableFuture<String> result;
+		try (HeldLock lock = application.getBean(LockClient.class).acquire("invoice")) {
+			result = CompletableFuture.supplyAsync(() -> way.call.apply(payments)).thenCompose(Function.identity());
+			await().atMost(BOUND).until(() -> failures.get() >= 2);
+			assertThat(lock.isHeld()).isTrue();
+		}
+		assertThat(result).succeedsWithin(BOUND).isEqualTo("paid");
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = { "ASYNC_WITH_RETRIES", "WITH_RETRIES" })
+	void aLockThatStaysBusyFailsTheFutureAndNotTheCall(Way way) throws InterruptedException {
+		try (HeldLock lock = application.getBean(LockClient.class).acquire("invoice")) {
+			assertThat(way.call.apply(payments).toCompletableFuture()).failsWithin(BOUND)
+				.withThrowableOfType(ExecutionException.class)
+				.withCauseInstanceOf(LockTimeoutException.class);
+			assertThat(lock.isHeld()).isTrue();
+		}
+	}
+
+	@Test
+	void workInAResultOfAnUndeclaredTypeGetsOneWarning() {
+		Logger logger = (Logger) LoggerFactory.getLogger("io.roster.locks.spring.withlock.ReturnedWork");
+		ListAppender<ILoggingEvent> log = new ListAppender<>();
+		log.start();
+		logger.addAppender(log);
+		Callable<String> work = () -> "paid";
+		for (Object result : List.of("text", work, work)) {
+			assertThat(payments.plain(result)).isSameAs(result);
+			assertThat(payments.future(result)).succeedsWithin(BOUND).isSameAs(result);
+			assertThat(payments.mono(result).block(BOUND)).isSameAs(result);
+		}
+		logger.detachAppender(log);
+		assertThat(log.list).map((event) -> event.getFormattedMessage().replaceAll(".*\\$|,.*", ""))
+			.containsExactly("Payments.plain returns a Callable", "Payments.future returns a Callable",
+					"Payments.mono returns a Callable");
+	}
+
+	@SuppressWarnings("ImmutableEnumChecker")
+	enum Way {
+
+		ASYNC_WITH_RETRIES(Payments::asyncWithRetries), WITH_RETRIES(Payments::withRetries),
+		ASYNC_WITH_ONE_RETRY(Payments::asyncWithOneRetry), WITH_ONE_RETRY(Payments::withOneRetry),
+		STAGE_WITH_ONE_RETRY(Payments::stageWithOneRetry), WITHOUT_RETRIES(Payments::withoutRetries);
+
+		private final Function<Payments, CompletionStage<String>> call;
+
+		Way(Function<Payments, CompletionStage<String>> call) {
+			this.call = call;
+		}
+
+	}
+
+	@EnableAutoConfiguration
+	@EnableAsync
+	@EnableResilientMethods
+	@Import(Payments.class)
+	static class Application {
+
+	}
+
+	public static class CountedFailures implements MethodRetryPredicate {
+
+		@Override
+		public boolean shouldRetry(Method method, Throwable failure) {
+			failures.incrementAndGet();
+			return failure instanceof LockTimeoutException;
+		}
+
+	}
+
+	static class Payments {
+
+		@Async
+		@Retryable(predicate = CountedFailures.class, maxRetries = 1_000, delay = 30)
+		@WithLock(value = "invoice", maxWait = "0")
+		public CompletableFuture<String> asyncWithRetries() {
+			return CompletableFuture.completedFuture("paid");
+		}
+
+		@Retryable(predicate = CountedFailures.class, maxRetries = 1_000, delay = 30)
+		@WithLock(value = "invoice", maxWait = "0")
+		public CompletableFuture<String> withRetries() {
+			return CompletableFuture.completedFuture("paid");
+		}
+
+		@Async
+		@Retryable(maxRetries = 1, delay = 1)
+		@WithLock(value = "invoice", maxWait = "0")
+		public CompletableFuture<String> asyncWithOneRetry() {
+			return CompletableFuture.completedFuture("paid");
+		}
+
+		@Retryable(maxRetries = 1, delay = 1)
+		@WithLock(value = "invoice", maxWait = "0")
+		public CompletableFuture<String> withOneRetry() {
+			return CompletableFuture.completedFuture("paid");
+		}
+
+		@Retryable(maxRetries = 1, delay = 1)
+		@WithLock(value = "invoice", maxWait = "0")
+		public CompletionStage<String> stageWithOneRetry() {
+			return CompletableFuture.completedFuture("paid");
+		}
+
+		@WithLock(value = "invoice", maxWait = "0")
+		public CompletableFuture<String> withoutRetries() {
+			return CompletableFuture.completedFuture("paid");
+		}
+
+		@WithLock("receipt")
+		public Object plain(Object result) {
+			return result;
+		}
+
+		@WithLock("receipt")
+		public CompletableFuture<Object> future(Object result) {
+			return CompletableFuture.completedFuture(result);
+		}
+
+		@WithLock("receipt")
+		public Mono<Object> mono(Object result) {
+			return Mono.just(result);
+		}
+
+	}
+
+}
