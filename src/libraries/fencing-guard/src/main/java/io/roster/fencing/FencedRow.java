@@ -32,7 +32,9 @@ import io.roster.fencing.spring.JpaTransactions;
  * <p>
  * For H2, PostgreSQL, MySQL and MariaDB, each with its default isolation level. With a
  * stricter level, the database can reject one of two concurrent writes with the SQLSTATE
- * 40001. This write then has no effect.
+ * 40001. This write then has no effect. MariaDB does so at its default level if
+ * {@code innodb_snapshot_isolation} is on, also for a stale token. Its error 1020 is
+ * reported with the SQLSTATE 40001.
  * <p>
  * Immutable, and safe for use by several threads.
  *
@@ -87,8 +89,9 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * @throws IllegalStateException if the connection is in auto-commit mode, because the
 	 * check would then end before the write
 	 * @throws IllegalArgumentException if the token is negative
-	 * @throws SQLException if the database reports an error, or if other transactions
-	 * keep changing the token (SQLSTATE 40001): repeat the transaction
+	 * @throws SQLException if the database reports an error, or if another transaction
+	 * has changed the row in conflict with this one (SQLSTATE 40001). The database may
+	 * then have rolled back already: roll back, and repeat the whole transaction
 	 */
 	public boolean check(Connection connection, Object key, long token) throws SQLException {
 		boolean exists = check(connection, key, token, this.table + " " + key);
@@ -128,7 +131,7 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 				return true;
 			}
 			// Without the lock, MySQL would read the snapshot of the transaction.
-			OptionalLong last = lastToken(connection, key, " for update");
+			OptionalLong last = lastToken(connection, key, "", " for update");
 			if (last.isEmpty()) {
 				return false;
 			}
@@ -154,17 +157,18 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * @throws SQLException if the database reports an error
 	 */
 	public OptionalLong lastToken(Connection connection, Object key) throws SQLException {
-		return lastToken(connection, key, "");
+		return lastToken(connection, key, "", "");
 	}
 
 	/**
 	 * Reads the token of a row, optionally locking the row.
+	 * @param prefix the SQL to put before the query, or an empty string
 	 * @param lockClause the SQL locking clause to append to the query, or an empty string
 	 * @return the token, or empty if the row does not exist
 	 */
-	OptionalLong lastToken(Connection connection, Object key, String lockClause) throws SQLException {
-		try (PreparedStatement select = connection.prepareStatement("select " + this.tokenColumn + " from " + this.table
-				+ " where " + this.keyColumn + " = ?" + lockClause)) {
+	OptionalLong lastToken(Connection connection, Object key, String prefix, String lockClause) throws SQLException {
+		try (PreparedStatement select = connection.prepareStatement(prefix + "select " + this.tokenColumn + " from "
+				+ this.table + " where " + this.keyColumn + " = ?" + lockClause)) {
 			select.setObject(1, key);
 			try (ResultSet rows = select.executeQuery()) {
 				if (!rows.next()) {
@@ -172,6 +176,9 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 				}
 				return OptionalLong.of(rows.getLong(1));
 			}
+		}
+		catch (SQLException ex) {
+			throw MySqlDialect.translate(ex);
 		}
 	}
 
@@ -182,6 +189,9 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 			update.setObject(2, key);
 			update.setLong(3, token);
 			return update.executeUpdate() > 0;
+		}
+		catch (SQLException ex) {
+			throw MySqlDialect.translate(ex);
 		}
 	}
 

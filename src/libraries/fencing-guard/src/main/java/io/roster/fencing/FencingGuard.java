@@ -55,8 +55,6 @@ public final class FencingGuard {
 	 */
 	private static final String FLOOR_KEY = "";
 
-	private static final String SHARE_LOCK = " lock in share mode";
-
 	private final FencedRow row;
 
 	/**
@@ -94,15 +92,10 @@ public final class FencingGuard {
 	 * @throws SQLException if the database reports an error
 	 */
 	public static String ddl(Connection connection) throws SQLException {
-		if (isMySql(connection)) {
+		if (MySqlDialect.appliesTo(connection)) {
 			return readScript("schema-mysql.sql");
 		}
 		return ddl();
-	}
-
-	private static boolean isMySql(Connection connection) throws SQLException {
-		String product = connection.getMetaData().getDatabaseProductName();
-		return product.equals("MySQL") || product.equals("MariaDB");
 	}
 
 	private static String readScript(String name) {
@@ -132,8 +125,9 @@ public final class FencingGuard {
 	 * @throws IllegalStateException if the connection is in auto-commit mode, because the
 	 * check would then end before the write
 	 * @throws IllegalArgumentException if the name is empty or the token is negative
-	 * @throws SQLException if the database reports an error, or if other transactions
-	 * keep changing the row (SQLSTATE 40001): repeat the transaction
+	 * @throws SQLException if the database reports an error, or if another transaction
+	 * has changed the row in conflict with this one (SQLSTATE 40001). The database may
+	 * then have rolled back already: roll back, and repeat the whole transaction
 	 */
 	public void check(Connection connection, String resource, long token) throws SQLException {
 		if (FLOOR_KEY.equals(resource)) {
@@ -143,9 +137,10 @@ public final class FencingGuard {
 	}
 
 	private void checkAndRaise(Connection connection, String resource, long token) throws SQLException {
-		if (isMySql(connection)) {
-			raiseInMySql(connection, resource, token);
-			rejectStaleToken(connection, resource, token, SHARE_LOCK);
+		if (MySqlDialect.appliesTo(connection)) {
+			MySqlDialect.raise(connection, this.row.table(), resource, token);
+			rejectStaleToken(connection, resource, token, MySqlDialect.SHARE_LOCK,
+					MySqlDialect.ignoringSnapshot(connection));
 			return;
 		}
 		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -153,29 +148,13 @@ public final class FencingGuard {
 				return;
 			}
 			if (tryInsert(connection, resource, token)) {
-				rejectStaleToken(connection, resource, token, "");
+				rejectStaleToken(connection, resource, token, "", "");
 				return;
 			}
 		}
 		throw new SQLTransactionRollbackException(
 				"the row of " + resource + " in " + this.row.table() + " keeps changing: repeat the transaction",
 				"40001");
-	}
-
-	/**
-	 * A plain update of a missing row would take a gap lock, so two first writes in the
-	 * same gap would deadlock. An insert locks only its own row.
-	 */
-	private void raiseInMySql(Connection connection, String resource, long token) throws SQLException {
-		FencingTokens.requireNonNegative(token);
-		FencedRow.requireTransaction(connection);
-		try (PreparedStatement raise = connection.prepareStatement("insert into " + this.row.table()
-				+ " (resource, last_token) values (?, ?) on duplicate key update last_token = greatest(last_token, ?)")) {
-			raise.setString(1, resource);
-			raise.setLong(2, token);
-			raise.setLong(3, token);
-			raise.executeUpdate();
-		}
 	}
 
 	/**
@@ -189,29 +168,35 @@ public final class FencingGuard {
 	 * @param connection a connection with an open transaction
 	 * @param resource the name of the protected resource
 	 * @throws SQLException if the database reports an error, or if the snapshot is
-	 * outdated (SQLSTATE 40001): repeat the transaction
+	 * outdated (SQLSTATE 40001). The database may then have rolled back already: roll
+	 * back, and repeat the whole transaction
 	 */
 	public void requireCurrentSnapshot(Connection connection, String resource) throws SQLException {
-		if (isMySql(connection)) {
+		if (MySqlDialect.appliesTo(connection)) {
 			// Locks the row and leaves it unchanged, so a plain read shows the snapshot.
-			raiseInMySql(connection, resource, 0);
+			MySqlDialect.raise(connection, this.row.table(), resource, 0);
 			OptionalLong snapshotToken = lastToken(connection, resource);
-			OptionalLong currentToken = this.row.lastToken(connection, resource, SHARE_LOCK);
+			OptionalLong currentToken = this.row.lastToken(connection, resource, "", MySqlDialect.SHARE_LOCK);
 			if (!snapshotToken.equals(currentToken)) {
 				throw new SQLTransactionRollbackException(resource + " was written after the snapshot", "40001");
 			}
 		}
 	}
 
-	private void rejectStaleToken(Connection connection, String resource, long token, String lockClause)
-			throws SQLException {
+	/**
+	 * Reads the floor after the row is locked, so that a removal of the row cannot go
+	 * unnoticed. If the table has no floor yet, the opposite order would also take a gap
+	 * lock in MySQL, and two first writes would deadlock.
+	 */
+	private void rejectStaleToken(Connection connection, String resource, long token, String lockClause,
+			String floorPrefix) throws SQLException {
 		// With a single query for both keys, MySQL would scan a small table and lock all
 		// of its rows.
-		long last = this.row.lastToken(connection, resource, lockClause).orElse(0);
+		long last = this.row.lastToken(connection, resource, "", lockClause).orElse(0);
 		if (last > token) {
 			throw new StaleTokenException(resource, token, last);
 		}
-		long floor = this.row.lastToken(connection, FLOOR_KEY, lockClause).orElse(0);
+		long floor = this.row.lastToken(connection, FLOOR_KEY, floorPrefix, lockClause).orElse(0);
 		if (floor > token) {
 			throw StaleTokenException.writeBelowFloor(resource, token, floor);
 		}
@@ -221,6 +206,12 @@ public final class FencingGuard {
 	 * Deletes the rows of the resources that were last written with a lower token. From
 	 * then on, all resources reject lower tokens, so that a stale holder cannot make its
 	 * row again. Never delete rows in another way.
+	 * <p>
+	 * Call this method in a transaction of its own, and commit at once. On MySQL and
+	 * MariaDB, it waits for the open transactions that have checked a token, and new
+	 * checks wait until its transaction ends. It leaves the rows that those checks have
+	 * locked. With MariaDB's {@code innodb_snapshot_isolation}, a check fails with the
+	 * SQLSTATE 40001 if the row of its own resource was deleted after its snapshot.
 	 * @param connection a connection with an open transaction
 	 * @param token a token that is older than every lock that is still held, such as the
 	 * greatest token of a month ago
@@ -230,19 +221,37 @@ public final class FencingGuard {
 	 * greater one: the call would stop all writes
 	 * @throws SQLFeatureNotSupportedException if the database treats an empty string as
 	 * null, as H2 does in its Oracle mode
-	 * @throws SQLException if the database reports an error
+	 * @throws SQLException if the database reports an error, or a conflict with other
+	 * transactions (SQLSTATE 40001): repeat the transaction
 	 */
 	public int removeBelow(Connection connection, long token) throws SQLException {
+		boolean isMySql = MySqlDialect.appliesTo(connection);
+		if (isMySql) {
+			// Locks the floor before the first read. With snapshot isolation, MariaDB
+			// would otherwise report a conflict with each writer that commits meanwhile.
+			MySqlDialect.raise(connection, this.row.table(), FLOOR_KEY, 0);
+		}
 		try (Statement statement = connection.createStatement()) {
-			try (ResultSet greatest = statement.executeQuery("select max(last_token) from " + this.row.table())) {
-				if (!greatest.next() || greatest.getLong(1) < token) {
-					throw new IllegalArgumentException(
-							"no resource has accepted the token " + token + " or a greater one");
-				}
-			}
+			requireAccepted(statement, token);
 			requireEmptyStrings(statement);
 			raiseFloor(connection, token);
+			if (isMySql && MySqlDialect.isKeyedByResource(statement, this.row.table())) {
+				// A writer locks its row, and then waits for the floor. Waiting for that
+				// row would be a deadlock.
+				return statement.executeUpdate(MySqlDialect.deleteUnlockedRows(this.row.table(), token));
+			}
 			return statement.executeUpdate("delete from " + this.row.table() + " where last_token < " + token);
+		}
+		catch (SQLException ex) {
+			throw MySqlDialect.translate(ex);
+		}
+	}
+
+	private void requireAccepted(Statement statement, long token) throws SQLException {
+		try (ResultSet greatest = statement.executeQuery("select max(last_token) from " + this.row.table())) {
+			if (!greatest.next() || greatest.getLong(1) < token) {
+				throw new IllegalArgumentException("no resource has accepted the token " + token + " or a greater one");
+			}
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.roster.databasetests;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 import java.util.Collections;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.roster.fencing.FencedRow;
 import io.roster.fencing.FencingGuard;
 import io.roster.fencing.StaleTokenException;
+import org.assertj.core.api.ThrowingConsumer;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -42,6 +44,13 @@ class FencingGuardTests {
 			firstWritesDoNotHinderEachOther(database);
 			anOldSnapshotHidesNoToken(database);
 			aStaleHolderDoesNotMakeARemovedRowAgain(database);
+			if (product != Database.Product.H2) {
+				new Cleanups(database, product, false).checkAll();
+			}
+			if (product == Database.Product.MARIADB) {
+				new Cleanups(database, product, true).checkAll();
+				aConflictWithTheSnapshotIsASerializationFailure(database);
+			}
 		}
 	}
 
@@ -110,6 +119,29 @@ class FencingGuardTests {
 		}
 		write(database, "read", 101);
 		write(database, "invoice-1001", 100);
+	}
+
+	private void aConflictWithTheSnapshotIsASerializationFailure(Database database) throws SQLException {
+		FencedRow account = new FencedRow("account", "id", "last_token");
+		List<ThrowingConsumer<Connection>> calls = List.of((old) -> account.check(old, 1, 200),
+				(old) -> this.guard.check(old, "read", 200), (old) -> this.guard.requireCurrentSnapshot(old, "read"),
+				(old) -> this.guard.removeBelow(old, 100));
+		long token = 200;
+		for (ThrowingConsumer<Connection> call : calls) {
+			try (Connection old = database.connect();
+					Statement statement = old.createStatement();
+					Connection next = database.connect()) {
+				statement.execute("set innodb_snapshot_isolation = on");
+				assertThat(account.lastToken(old, 1)).isPresent();
+				account.check(next, 1, ++token);
+				this.guard.check(next, "read", token);
+				next.commit();
+				assertThatExceptionOfType(SQLTransactionRollbackException.class)
+					.isThrownBy(() -> call.acceptThrows(old))
+					.satisfies((ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"))
+					.satisfies((ex) -> assertThat(ex.getErrorCode()).isEqualTo(1020));
+			}
+		}
 	}
 
 	private void write(Database database, String resource, long token) throws SQLException {
