@@ -21,6 +21,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
@@ -70,6 +72,10 @@ class TransactionMatrixTests {
 				.hasSize(this.snapshotByDefault ? 1 : 0);
 			aViewKeepsItsEntitiesAndTheirChanges();
 			aChangeOfAnOldEntityIsRefused();
+			if (product == Database.Product.MARIADB) {
+				aConflictWithTheSnapshotIsAConcurrencyFailureAndCommitsNothing();
+			}
+			onlyAMissingTablePointsToTheDdl();
 		}
 	}
 
@@ -168,6 +174,33 @@ class TransactionMatrixTests {
 			assertThatThrownBy(() -> this.methods.fenced(id, (lock) -> entity(id).total)).hasMessageContaining(TOO_OLD);
 		});
 		assertThat(Shop.total(this.shop, id)).isEqualTo(1);
+	}
+
+	private void aConflictWithTheSnapshotIsAConcurrencyFailureAndCommitsNothing() {
+		String id = newCounter();
+		String other = newCounter();
+		assertThatThrownBy(() -> as(Caller.TRANSACTION, () -> {
+			jdbc().execute("set innodb_snapshot_isolation = on");
+			Shop.total(this.shop, id);
+			addAsOtherHolder(id);
+			assertThatThrownBy(() -> this.methods.fencedWithoutTransaction(id))
+				.isInstanceOf(ConcurrencyFailureException.class)
+				.hasMessageContaining(TOO_OLD)
+				.hasMessageNotContaining("ddl");
+			jdbc().execute("set innodb_snapshot_isolation = default");
+			Shop.write(this.shop, other, 7);
+		})).isInstanceOf(ConcurrencyFailureException.class).hasMessageContaining("has rolled back");
+		assertThat(Shop.total(this.shop, other)).isZero();
+		assertThat(this.shop.getBean(LockClient.class).heldLocks()).isEmpty();
+	}
+
+	private void onlyAMissingTablePointsToTheDdl() {
+		jdbc().execute("alter table roster_fencing_token add constraint refuse check (resource <> 'counter-refused')");
+		assertThatThrownBy(() -> this.methods.fenced("refused", (lock) -> 0L)).isInstanceOf(DataAccessException.class)
+			.hasMessageContaining("counter-refused")
+			.hasMessageNotContaining("ddl");
+		jdbc().execute("drop table roster_fencing_token");
+		assertThatThrownBy(() -> this.methods.fenced("any", (lock) -> 0L)).hasMessageContaining("FencingGuard.ddl");
 	}
 
 	private void as(Caller caller, Runnable work) {

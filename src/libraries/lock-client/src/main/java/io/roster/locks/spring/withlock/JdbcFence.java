@@ -4,11 +4,13 @@ import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 import javax.sql.DataSource;
 
 import io.roster.fencing.FencingGuard;
 
+import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
@@ -18,6 +20,17 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 final class JdbcFence {
 
 	private static final FencingGuard GUARD = new FencingGuard();
+
+	private static final String SERIALIZATION_FAILURE = "40001";
+
+	/** The SQLSTATEs of PostgreSQL, of MySQL and MariaDB, and of H2, which has three. */
+	private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
+
+	/**
+	 * The errors after which MySQL and MariaDB roll back, and silently begin a new
+	 * transaction: a row that is newer than the snapshot, and a deadlock.
+	 */
+	private static final Set<Integer> ROLLED_BACK = Set.of(1020, 1213);
 
 	private JdbcFence() {
 	}
@@ -30,11 +43,11 @@ final class JdbcFence {
 	 * which case an outdated snapshot is also rejected
 	 * @throws IllegalStateException if there is no transactional JDBC connection
 	 */
-	static void check(String lock, long token, boolean beganBeforeGrant) {
+	static void check(String lock, long token, LockedMethod method, boolean beganBeforeGrant) {
 		boolean checked = false;
 		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
 			if (resource instanceof DataSource database) {
-				checked |= check(database, lock, token, beganBeforeGrant);
+				checked |= check(database, lock, token, method, beganBeforeGrant);
 			}
 		}
 		if (!checked) {
@@ -46,12 +59,14 @@ final class JdbcFence {
 	 * Returns {@code false} if nothing was checked because the connection is in
 	 * auto-commit mode.
 	 */
-	private static boolean check(DataSource database, String lock, long token, boolean beganBeforeGrant) {
+	private static boolean check(DataSource database, String lock, long token, LockedMethod method,
+			boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
 			if (connection.getAutoCommit()) {
 				return false;
 			}
+			RoutingWarning.logOnceIfRoutedLazily(database, method);
 			if (beganBeforeGrant) {
 				GUARD.requireCurrentSnapshot(connection, lock);
 			}
@@ -59,18 +74,29 @@ final class JdbcFence {
 			return true;
 		}
 		catch (SQLException ex) {
-			String task = "The check of lock " + lock + " in the table roster_fencing_token (see FencingGuard.ddl)";
-			boolean isSerializationFailure = "40001".equals(ex.getSQLState());
-			if (beganBeforeGrant && isSerializationFailure) {
-				task = "The transaction is older than the lock " + lock
-						+ ". Repeat the transaction, take the lock before it begins, or use READ_COMMITTED";
+			DataAccessException failure = translate(ex, lock, beganBeforeGrant);
+			if (SERIALIZATION_FAILURE.equals(ex.getSQLState()) && ROLLED_BACK.contains(ex.getErrorCode())) {
+				OpenTransaction.preventCommit(TransactionSynchronizationManager.getResource(database), failure);
 			}
-			throw Objects.requireNonNullElse(new SQLExceptionSubclassTranslator().translate(task, null, ex),
-					new UncategorizedSQLException(task, null, ex));
+			throw failure;
 		}
 		finally {
 			DataSourceUtils.releaseConnection(connection, database);
 		}
+	}
+
+	private static DataAccessException translate(SQLException ex, String lock, boolean beganBeforeGrant) {
+		String state = Objects.requireNonNullElse(ex.getSQLState(), "");
+		String task = "The check of lock " + lock + " in the table roster_fencing_token";
+		if (MISSING_TABLE.contains(state)) {
+			task += " (see FencingGuard.ddl)";
+		}
+		else if (beganBeforeGrant && state.equals(SERIALIZATION_FAILURE)) {
+			task = "The transaction is older than the lock " + lock
+					+ ". Repeat the transaction, take the lock before it begins, or use READ_COMMITTED";
+		}
+		return Objects.requireNonNullElse(new SQLExceptionSubclassTranslator().translate(task, null, ex),
+				new UncategorizedSQLException(task, null, ex));
 	}
 
 }

@@ -9,6 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -41,6 +44,8 @@ final class OpenTransaction implements TransactionSynchronization {
 	 * isolation.
 	 */
 	private boolean writesOnSnapshot;
+
+	private @Nullable Throwable rollbackCause;
 
 	/**
 	 * Returns the instance for the current transaction, creating and registering it if
@@ -136,15 +141,34 @@ final class OpenTransaction implements TransactionSynchronization {
 					+ "has checked the token of lock %s")
 				.formatted(method, name));
 		}
-		JdbcFence.check(name, hold.lock.fencingToken(), beganBeforeGrant);
+		JdbcFence.check(name, hold.lock.fencingToken(), method, beganBeforeGrant);
+	}
+
+	/**
+	 * Prevents the commit of the transaction that owns a connection, after the database
+	 * has rolled it back. A caller that catches the failure would otherwise commit only
+	 * its later writes.
+	 */
+	static void preventCommit(@Nullable Object connectionHolder, Throwable cause) {
+		for (OpenTransaction open : OPEN_TRANSACTIONS.get()) {
+			if (open.resources.contains(connectionHolder)) {
+				open.rollbackCause = cause;
+			}
+		}
 	}
 
 	/**
 	 * Prevents the commit by throwing an exception if a lock of this transaction, or of a
-	 * call that is running on the current thread, has been lost.
+	 * call that is running on the current thread, has been lost, or if the database has
+	 * rolled back.
 	 */
 	@Override
 	public void beforeCommit(boolean readOnly) {
+		if (this.rollbackCause != null) {
+			throw new ConcurrencyFailureException(
+					"The database has rolled back the transaction at the check of a fencing token. Repeat the transaction",
+					this.rollbackCause);
+		}
 		Stream<CallQueue> queues = Stream.concat(this.retainedLocks.values().stream(), LockedCall.locksOfThisThread());
 		queues.forEach((queue) -> queue.countedLock.requireHeld("the transaction does not commit"));
 	}

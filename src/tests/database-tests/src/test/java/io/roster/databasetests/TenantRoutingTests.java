@@ -1,0 +1,199 @@
+package io.roster.databasetests;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
+
+import javax.sql.DataSource;
+
+import io.roster.fencing.FencingGuard;
+import io.roster.locks.spring.WithLock;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.logging.LogLevel;
+import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Import;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.DelegatingDataSource;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
+import org.springframework.jdbc.support.JdbcTransactionManager;
+import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.test.context.support.TestPropertySourceUtils;
+import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.support.TransactionTemplate;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** A fenced method gets one warning if its transaction chooses the database lazily. */
+@ExtendWith(OutputCaptureExtension.class)
+class TenantRoutingTests {
+
+	private static final String LOGGER = "io.roster.locks.fenced.routing";
+
+	private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
+
+	private static final AtomicInteger LOOKUPS = new AtomicInteger();
+
+	private static final DataSource MAIN = database("main");
+
+	private static final DataSource ACME = database("acme");
+
+	private static ConfigurableApplicationContext application;
+
+	private static Payments payments;
+
+	@BeforeAll
+	static void start() {
+		StandardEnvironment environment = new StandardEnvironment();
+		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
+				"spring.main.banner-mode=off");
+		application = new SpringApplicationBuilder(Tenants.class).environment(environment).run();
+		payments = application.getBean(Payments.class);
+	}
+
+	@AfterAll
+	static void stop() {
+		application.close();
+	}
+
+	@Test
+	void aFencedMethodWithJpaGetsOneWarningAndItsRoutingNoFurtherCall(CapturedOutput output) {
+		assertThat(application.getBean(PlatformTransactionManager.class)).isInstanceOf(JpaTransactionManager.class);
+		payments.unfenced(() -> asAcme(() -> pay(1)));
+		int lookups = LOOKUPS.get();
+		asAcme(() -> payments.fenced(() -> pay(2)));
+		assertThat(LOOKUPS).hasValue(lookups + 1);
+		payments.fenced(() -> asAcme(() -> pay(3)));
+		assertThat(paid(ACME)).containsExactly(1, 2);
+		assertThat(paid(MAIN)).containsExactly(3);
+		assertThat(warnings(output, "unfenced")).isEmpty();
+		assertThat(warnings(output, "fenced")).singleElement()
+			.asString()
+			.contains("WARN", "Choose the tenant before the call", "logging.level." + LOGGER + "=off");
+	}
+
+	@Test
+	void onlyALazyProxyOverTheRoutingCausesTheWarning(CapturedOutput output) {
+		joinTransactionOf(routing(MAIN));
+		joinTransactionOf(new LazyConnectionDataSourceProxy(MAIN));
+		joinTransactionOf(routing(new LazyConnectionDataSourceProxy(MAIN)));
+		assertThat(warnings(output, "joining")).isEmpty();
+		joinTransactionOf(new LazyConnectionDataSourceProxy(routing(MAIN)));
+		assertThat(warnings(output, "joining")).hasSize(1);
+	}
+
+	@Test
+	void theLoggerSwitchesTheWarningOff(CapturedOutput output) {
+		LoggingSystem logging = application.getBean(LoggingSystem.class);
+		logging.setLogLevel(LOGGER, LogLevel.OFF);
+		try {
+			payments.silenced();
+		}
+		finally {
+			logging.setLogLevel(LOGGER, null);
+		}
+		assertThat(warnings(output, "silenced")).isEmpty();
+	}
+
+	private void joinTransactionOf(DataSource database) {
+		new TransactionTemplate(new JdbcTransactionManager(database))
+			.executeWithoutResult((status) -> payments.joining());
+	}
+
+	private static List<String> warnings(CapturedOutput output, String method) {
+		return output.getAll().lines().filter((line) -> line.contains("Payments." + method + " ")).toList();
+	}
+
+	private static void asAcme(Runnable work) {
+		TENANT.set("acme");
+		try {
+			work.run();
+		}
+		finally {
+			TENANT.remove();
+		}
+	}
+
+	private static void pay(int id) {
+		application.getBean(JdbcTemplate.class).update("insert into payment values (?)", id);
+	}
+
+	private static List<@Nullable Integer> paid(DataSource database) {
+		return new JdbcTemplate(database).queryForList("select id from payment order by id", Integer.class);
+	}
+
+	private static DataSource database(String tenant) {
+		DataSource database = new DriverManagerDataSource("jdbc:h2:mem:tenant-" + tenant + ";DB_CLOSE_DELAY=-1");
+		new JdbcTemplate(database).execute(FencingGuard.ddl());
+		new JdbcTemplate(database).execute("create table payment (id int)");
+		return database;
+	}
+
+	private static DataSource routing(DataSource byDefault) {
+		AbstractRoutingDataSource routing = new AbstractRoutingDataSource() {
+
+			@Override
+			protected @Nullable Object determineCurrentLookupKey() {
+				LOOKUPS.incrementAndGet();
+				return TENANT.get();
+			}
+
+		};
+		routing.setTargetDataSources(Map.of("acme", ACME));
+		routing.setDefaultTargetDataSource(byDefault);
+		routing.afterPropertiesSet();
+		return routing;
+	}
+
+	@EnableAutoConfiguration
+	@Import(Payments.class)
+	static class Tenants {
+
+		@Bean
+		DataSource dataSource() {
+			DataSource lazy = new LazyConnectionDataSourceProxy(new DelegatingDataSource(routing(MAIN)));
+			return new DelegatingDataSource(lazy);
+		}
+
+	}
+
+	static class Payments {
+
+		@WithLock("payments")
+		@Transactional
+		void unfenced(Runnable work) {
+			work.run();
+		}
+
+		@WithLock(value = { "payments", "invoices" }, fenced = true)
+		@Transactional
+		void fenced(Runnable work) {
+			work.run();
+		}
+
+		@WithLock(value = "payments", fenced = true)
+		void joining() {
+		}
+
+		@WithLock(value = "payments", fenced = true)
+		@Transactional
+		void silenced() {
+		}
+
+	}
+
+}
