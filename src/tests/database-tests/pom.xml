@@ -12,7 +12,7 @@
 
   <artifactId>roster-database-tests</artifactId>
   <name>Roster :: Database tests</name>
-  <description>Tests @WithLock and the fencing guard with real databases, JPA, Reactor and Kotlin</description>
+  <description>Tests @WithLock and the fencing guard with real databases, JPA, Reactor, Kotlin and other advice</description>
 
   <properties>
     <release.skip>true</release.skip>
@@ -93,6 +93,22 @@
       <groupId>org.mybatis</groupId>
       <artifactId>mybatis-spring</artifactId>
       <version>${mybatis-spring.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <!-- For other advice on locked methods. -->
+    <dependency>
+      <groupId>io.micrometer</groupId>
+      <artifactId>micrometer-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.security</groupId>
+      <artifactId>spring-security-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-starter-validation</artifactId>
       <scope>test</scope>
     </dependency>
     <!-- For JSON columns. -->
