@@ -5,10 +5,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -17,16 +15,17 @@ import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.spring.WithLock;
+import io.roster.locks.spring.WithLockAutoConfiguration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
+import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.StandardEnvironment;
@@ -66,28 +65,46 @@ class ReturnedFuturesTests {
 		application.close();
 	}
 
-	@ParameterizedTest
-	@EnumSource(names = { "ASYNC_WITH_RETRIES", "WITH_RETRIES" })
-	void aRetryableFutureIsRepeatedUntilItsLockIsFree(Way way) throws InterruptedException {
+	@Test
+	void anAsyncFutureIsRepeatedUntilItsLockIsFree() throws InterruptedException {
 		failures.set(0);
 		CompletableFuture<String> result;
 		try (HeldLock lock = application.getBean(LockClient.class).acquire("invoice")) {
-			result = CompletableFuture.supplyAsync(() -> way.call.apply(payments)).thenCompose(Function.identity());
+			result = payments.asyncWithRetries();
 			await().atMost(BOUND).until(() -> failures.get() >= 2);
 			assertThat(lock.isHeld()).isTrue();
 		}
 		assertThat(result).succeedsWithin(BOUND).isEqualTo("paid");
 	}
 
-	@ParameterizedTest
-	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = { "ASYNC_WITH_RETRIES", "WITH_RETRIES" })
-	void aLockThatStaysBusyFailsTheFutureAndNotTheCall(Way way) throws InterruptedException {
+	@Test
+	void aLockThatStaysBusyFailsTheFutureAndNotTheCall() throws InterruptedException {
+		failures.set(0);
 		try (HeldLock lock = application.getBean(LockClient.class).acquire("invoice")) {
-			assertThat(way.call.apply(payments).toCompletableFuture()).failsWithin(BOUND)
-				.withThrowableOfType(ExecutionException.class)
-				.withCauseInstanceOf(LockTimeoutException.class);
+			assertThatLockWasBusy(payments.asyncWithOneRetry());
+			assertThatLockWasBusy(payments.withoutRetries());
+			assertThatLockWasBusy(payments.withRetries());
+			assertThat(failures).as("retries that would block the caller").hasValue(0);
 			assertThat(lock.isHeld()).isTrue();
 		}
+	}
+
+	@Test
+	void aFutureFailsAlsoIfAsyncIsNotEnabled() throws InterruptedException {
+		LockClient locks = application.getBean(LockClient.class);
+		try (HeldLock lock = locks.acquire("invoice")) {
+			new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class))
+				.withBean(LockClient.class, () -> locks, (definition) -> definition.setDestroyMethodName(""))
+				.withBean(Payments.class)
+				.run((context) -> assertThatLockWasBusy(context.getBean(Payments.class).asyncWithOneRetry()));
+			assertThat(lock.isHeld()).isTrue();
+		}
+	}
+
+	private static void assertThatLockWasBusy(CompletableFuture<String> result) {
+		assertThat(result).failsWithin(BOUND)
+			.withThrowableOfType(ExecutionException.class)
+			.withCauseInstanceOf(LockTimeoutException.class);
 	}
 
 	@Test
@@ -106,21 +123,6 @@ class ReturnedFuturesTests {
 		assertThat(log.list).map((event) -> event.getFormattedMessage().replaceAll(".*\\$|,.*", ""))
 			.containsExactly("Payments.plain returns a Callable", "Payments.future returns a Callable",
 					"Payments.mono returns a Callable");
-	}
-
-	@SuppressWarnings("ImmutableEnumChecker")
-	enum Way {
-
-		ASYNC_WITH_RETRIES(Payments::asyncWithRetries), WITH_RETRIES(Payments::withRetries),
-		ASYNC_WITH_ONE_RETRY(Payments::asyncWithOneRetry), WITH_ONE_RETRY(Payments::withOneRetry),
-		STAGE_WITH_ONE_RETRY(Payments::stageWithOneRetry), WITHOUT_RETRIES(Payments::withoutRetries);
-
-		private final Function<Payments, CompletionStage<String>> call;
-
-		Way(Function<Payments, CompletionStage<String>> call) {
-			this.call = call;
-		}
-
 	}
 
 	@EnableAutoConfiguration
@@ -160,18 +162,6 @@ class ReturnedFuturesTests {
 		@Retryable(maxRetries = 1, delay = 1)
 		@WithLock(value = "invoice", maxWait = "0")
 		public CompletableFuture<String> asyncWithOneRetry() {
-			return CompletableFuture.completedFuture("paid");
-		}
-
-		@Retryable(maxRetries = 1, delay = 1)
-		@WithLock(value = "invoice", maxWait = "0")
-		public CompletableFuture<String> withOneRetry() {
-			return CompletableFuture.completedFuture("paid");
-		}
-
-		@Retryable(maxRetries = 1, delay = 1)
-		@WithLock(value = "invoice", maxWait = "0")
-		public CompletionStage<String> stageWithOneRetry() {
 			return CompletableFuture.completedFuture("paid");
 		}
 

@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.locks.Mode;
@@ -24,7 +25,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.aop.ProxyMethodInvocation;
+import org.springframework.aop.framework.Advised;
 import org.springframework.aop.framework.AopProxyUtils;
+import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.core.MethodClassKey;
@@ -82,9 +85,8 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * Invokes the method under its locks. A reactive method acquires the locks on
 	 * subscription, and any other method blocks the caller while it waits for them. If
 	 * the return type is {@link CompletableFuture} or {@link CompletionStage}, a
-	 * {@link LockException} is returned as a failed future, here or by
-	 * {@link FailedFutures}, and a skipped call or a {@code null} result as a future of
-	 * {@code null}.
+	 * {@link LockException} is returned as a failed future, and a skipped call or a
+	 * {@code null} result as a future of {@code null}.
 	 */
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {
@@ -95,7 +97,7 @@ public final class LockInterceptor implements MethodInterceptor {
 			return ReactiveCalls.invokeUnderLock(() -> prepareCall(method, invocation),
 					(ProxyMethodInvocation) invocation);
 		}
-		if (!FailedFutures.isFuture(method.resultType())) {
+		if (method.resultType() != CompletableFuture.class && method.resultType() != CompletionStage.class) {
 			return invokeUnderLock(method, invocation);
 		}
 		try {
@@ -106,11 +108,23 @@ public final class LockInterceptor implements MethodInterceptor {
 			return result;
 		}
 		catch (LockException ex) {
-			if (method.isRetryable() && FailedFutures.encloses(invocation)) {
+			if (method.isRetryable() && runsAsynchronously(method, invocation)) {
+				// Spring repeats only a call that throws. After the last attempt, the
+				// advice
+				// of @Async fails the caller's future.
 				throw ex;
 			}
 			return CompletableFuture.failedFuture(ex);
 		}
+	}
+
+	/** Without {@code @EnableAsync}, the annotation has no effect. */
+	private static boolean runsAsynchronously(LockedMethod method, MethodInvocation invocation) {
+		if (!method.isAsync() || !(((ProxyMethodInvocation) invocation).getProxy() instanceof Advised proxy)) {
+			return false;
+		}
+		return Stream.of(proxy.getAdvisors())
+			.anyMatch((advisor) -> advisor.getAdvice() instanceof AsyncExecutionInterceptor);
 	}
 
 	/**

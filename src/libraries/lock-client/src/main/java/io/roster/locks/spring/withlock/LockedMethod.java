@@ -143,7 +143,7 @@ final class LockedMethod {
 		}
 	}
 
-	private boolean isAsync() {
+	boolean isAsync() {
 		return AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
 				|| AnnotatedElementUtils.hasAnnotation(this.method.getDeclaringClass(), Async.class);
 	}

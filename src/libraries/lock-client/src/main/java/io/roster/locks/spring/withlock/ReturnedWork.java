@@ -34,10 +34,10 @@ final class ReturnedWork {
 	private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
 
 	/** Named, because the application may lack their libraries. */
-	private static final Set<String> WORK_TYPES = Set.of("java.util.concurrent.Callable", "java.util.concurrent.Future",
-			"java.util.concurrent.CompletionStage", "java.util.concurrent.Flow$Publisher",
-			"java.util.stream.BaseStream", "org.reactivestreams.Publisher", "kotlin.Function",
-			"kotlin.sequences.Sequence", KOTLIN_FLOW, "kotlinx.coroutines.Job",
+	private static final Set<String> WORK_TYPES = Set.of("java.lang.Runnable", "java.util.concurrent.Callable",
+			"java.util.concurrent.Future", "java.util.concurrent.CompletionStage",
+			"java.util.concurrent.Flow$Publisher", "java.util.stream.BaseStream", "org.reactivestreams.Publisher",
+			"kotlin.Function", "kotlin.sequences.Sequence", KOTLIN_FLOW, "kotlinx.coroutines.Job",
 			"kotlinx.coroutines.channels.ReceiveChannel",
 			"org.springframework.web.context.request.async.DeferredResult",
 			"org.springframework.web.context.request.async.WebAsyncTask",
@@ -51,8 +51,7 @@ final class ReturnedWork {
 
 		@Override
 		protected Boolean computeValue(Class<?> type) {
-			boolean isFunction = type.isAnnotationPresent(FunctionalInterface.class) || ClassUtils.isLambdaClass(type);
-			return isFunction || isWorkType(type)
+			return isFunction(type) || isWorkType(type)
 					|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
 		}
 
@@ -127,6 +126,22 @@ final class ReturnedWork {
 		return null;
 	}
 
+	/**
+	 * The JDK and Spring also mark types of plain values as functional, such as
+	 * {@code Comparator} and {@code InputStreamSource}. Subtypes do not count, because
+	 * Spring Data's {@code Page} is a {@code Supplier}.
+	 */
+	private static boolean isFunction(Class<?> type) {
+		if (ClassUtils.isLambdaClass(type)) {
+			return Arrays.stream(type.getInterfaces()).anyMatch(ReturnedWork::isFunction);
+		}
+		String packageName = type.getPackageName();
+		if (packageName.startsWith("java.") || packageName.startsWith("org.springframework.")) {
+			return packageName.equals("java.util.function");
+		}
+		return type.isAnnotationPresent(FunctionalInterface.class);
+	}
+
 	private static boolean isWorkType(@Nullable Class<?> type) {
 		if (type == null) {
 			return false;
@@ -163,7 +178,7 @@ final class ReturnedWork {
 			return unwrap(optional.orElse(null));
 		}
 		if (HAS_HTTP_ENTITY && result instanceof HttpEntity<?> entity) {
-			return entity.getBody();
+			return unwrap(entity.getBody());
 		}
 		return result;
 	}

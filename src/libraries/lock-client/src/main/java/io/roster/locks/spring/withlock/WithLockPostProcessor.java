@@ -56,8 +56,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	 * Validates the bean's locked methods and, if it has any, records that the
 	 * application uses {@code @WithLock} and adds {@link TransactionHolds} as the bean's
 	 * last advice. Also adds the {@link CallOrigin} recorder as the first advice if such
-	 * a bean is already a proxy and is not frozen, and likewise {@link FailedFutures} if
-	 * it has retries. Other beans are left unchanged.
+	 * a bean is already a proxy and is not frozen. Other beans are left unchanged.
 	 * @throws IllegalStateException if an annotation is invalid, or if a scheduled locked
 	 * method has no proxy
 	 */
@@ -77,9 +76,6 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
 			proxy.addAdvisor(0, this.annotation.createAdvisor(CallOrigin.createRecorder(beanName, this.detector)));
-			if (methods.stream().anyMatch(LockedMethod::isRetryable)) {
-				proxy.addAdvisor(0, this.annotation.createAdvisor(new FailedFutures()));
-			}
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
 	}

@@ -1,6 +1,8 @@
 package io.roster.locks.spring.withlock;
 
 import java.lang.reflect.Method;
+import java.security.Principal;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -29,6 +31,8 @@ import reactor.core.publisher.Mono;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.core.io.InputStreamSource;
+import org.springframework.data.domain.Page;
 import org.springframework.http.ResponseEntity;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.async.DeferredResult;
@@ -58,7 +62,8 @@ class ReturnedWorkTests {
 	@ParameterizedTest
 	@CsvSource({ "entityOfFlux, Flux", "monoOfEntityOfFlux, Flux", "callable, Callable", "task, Export",
 			"deferred, DeferredResult", "webTask, WebAsyncTask", "runnable, Runnable", "function, Function",
-			"futures, CompletableFuture", "futureOfStream, Stream", "array, Runnable", "wildcard, Mono" })
+			"futures, CompletableFuture", "futureOfStream, Stream", "array, Runnable", "wildcard, Mono", "job, Job",
+			"step, Step" })
 	void aDeclaredTypeWithWorkGetsOneWarning(String name, String workType) {
 		ReturnedWork work = new ReturnedWork(method(name), false);
 		work.checkDeclaration();
@@ -68,7 +73,7 @@ class ReturnedWorkTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "nothing", "text", "entity", "mono", "flux", "future", "stage", "asyncFuture", "lists",
-			"constant", "comparable", "projection", "type", "anything" })
+			"constant", "comparable", "projection", "type", "anything", "comparator", "download", "page" })
 	void otherTypesGetNoWarning(String name) {
 		new ReturnedWork(method(name), false).checkDeclaration();
 		assertThat(warnings()).isEmpty();
@@ -80,6 +85,7 @@ class ReturnedWorkTests {
 		work.checkResult(null);
 		work.checkResult(Optional.empty());
 		work.checkResult(ResponseEntity.ok("text"));
+		work.checkResult((Principal) () -> "alice");
 		assertThat(warnings()).isEmpty();
 		Callable<String> export = () -> "text";
 		work.checkResult(ResponseEntity.ok(export));
@@ -132,6 +138,16 @@ class ReturnedWorkTests {
 
 		Optional<? extends Mono<String>> wildcard();
 
+		Job job();
+
+		Step step();
+
+		Comparator<String> comparator();
+
+		ResponseEntity<InputStreamSource> download();
+
+		Page<String> page();
+
 		void nothing();
 
 		String text();
@@ -163,6 +179,17 @@ class ReturnedWorkTests {
 	}
 
 	abstract static class Export implements Callable<String> {
+
+	}
+
+	interface Job extends Runnable {
+
+	}
+
+	@FunctionalInterface
+	interface Step {
+
+		void run();
 
 	}
 
