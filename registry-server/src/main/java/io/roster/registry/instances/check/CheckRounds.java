@@ -88,7 +88,7 @@ final class CheckRounds implements SmartLifecycle {
 	 */
 	private final Map<String, Map<String, ScheduledCheck>> scheduledChecks = new HashMap<>();
 
-	/** The same checks, by {@link CheckRole#key()}. Confined to the timer thread. */
+	/** Keyed by {@link CheckRole#key()}. Confined to the timer thread. */
 	private final Map<String, ScheduledCheck> checksByKey = new HashMap<>();
 
 	private final SecondOpinions opinions;
