@@ -58,6 +58,8 @@ class ApiCompatibilityIT {
 	// Only the package can name the interface around these two.
 	private static final String HARMLESS = "io.roster.discovery.registration.NodeLocation$Curator;"
 			+ "io.roster.discovery.registration.NodeLocation$Sequential;"
+			// The attribute has a default, so no use of the annotation needs it.
+			+ "io.roster.locks.spring.WithLock#returnsUnlockedWork();"
 			// These constructors are package-private in all releases.
 			+ "io.roster.discovery.spring.lane.CurrentLane#CurrentLane(java.lang.String);"
 			+ "io.roster.testing.TestServices#TestServices("
