@@ -2,13 +2,13 @@ package io.roster.registry.console;
 
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.ChangeView;
+import io.roster.registry.shared.changes.Retention;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +38,12 @@ class ChangesFeed implements ConsoleFeed {
 
 	/** The console needs the older status changes to show who set a status. */
 	private Changes latest() {
-		List<ChangeView> all = this.log.latest().filter((change) -> change.area() != Area.ZNODE).toList();
-		Stream<ChangeView> recent = all.stream().limit(LATEST);
-		Stream<ChangeView> olderStatusChanges = all.stream()
-			.skip(LATEST)
-			.filter((change) -> change.area() == Area.INSTANCE && change.detail() != null);
-		return new Changes(Stream.concat(recent, olderStatusChanges).toList());
+		Retention recent = new Retention(LATEST);
+		return new Changes(this.log.latest()
+			.filter((change) -> change.area() != Area.ZNODE)
+			.filter((change) -> recent.test(Long.parseLong(change.revision()))
+					|| (change.area() == Area.INSTANCE && change.detail() != null))
+			.toList());
 	}
 
 	/**

@@ -2,6 +2,7 @@ package io.roster.registry.shared.changes;
 
 import java.time.Instant;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -30,7 +31,10 @@ import org.springframework.stereotype.Component;
 @Component
 public class ChangeLog {
 
-	static final int MAX_RECORDS = 1000;
+	/** The number of entries and of transactions for the {@link Retention}. */
+	private static final int RETAINED = 1000;
+
+	static final int MAX_RECORDS = RETAINED + RETAINED * Retention.ENTRIES_PER_TRANSACTION;
 
 	private static final String ROOT = ZnodeRoots.ROSTER + "/changes";
 
@@ -75,6 +79,24 @@ public class ChangeLog {
 	}
 
 	/**
+	 * Returns a future that completes when this replica's copy has all changes that
+	 * ZooKeeper has announced to it.
+	 * @return the future
+	 */
+	public CompletableFuture<Void> caughtUp() {
+		return this.journal.mirror().caughtUp();
+	}
+
+	/**
+	 * Returns whether this replica's copy has an entry of the given transaction.
+	 * @param revision the id of the transaction
+	 * @return {@code false} if no operator made it, or if its entries have been deleted
+	 */
+	public boolean hasTransaction(String revision) {
+		return this.journal.latest().stream().anyMatch((record) -> Long.toString(record.czxid()).equals(revision));
+	}
+
+	/**
 	 * Subscribes to new changes. Both callbacks run on ZooKeeper's event thread and must
 	 * not block.
 	 * @param onLoaded called once the log has been loaded, or immediately if it already
@@ -103,11 +125,13 @@ public class ChangeLog {
 	}
 
 	/**
-	 * Deletes all but the latest 1,000 records, without waiting for the results.
+	 * Deletes the records that the {@link Retention} does not select, without waiting for
+	 * the results.
 	 */
 	@Scheduled(fixedDelay = 60_000)
 	void deleteOldest() {
-		this.journal.trim(MAX_RECORDS);
+		Retention retention = new Retention(RETAINED);
+		this.journal.retain((record) -> retention.test(record.czxid()));
 	}
 
 	@PreDestroy

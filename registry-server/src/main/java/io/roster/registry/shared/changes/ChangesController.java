@@ -30,18 +30,20 @@ class ChangesController {
 	/**
 	 * Returns the latest changes, optionally only those of exactly the given path. Direct
 	 * changes of znodes are omitted unless the caller is an operator. Responds with 400
-	 * if the limit is not from 1 to 1,000, and with 503 if the log has not been loaded
-	 * yet.
+	 * if the limit is out of range, and with 503 if the log has not been loaded yet.
 	 */
 	@Operation(summary = "List the changes of operators",
 			description = "Returns who changed the status of an instance, the configuration, a share or a znode over this "
-					+ "API, when, and why. The latest change comes first. The last 1,000 changes are kept. Only "
-					+ "an operator sees the changes of znodes.")
+					+ "API, when, and why. The latest change comes first. The last 1,000 changes are kept. So are "
+					+ "the last 1,000 transactions, each with up to 10 of its changes, so that a large step of the "
+					+ "configuration displaces nothing. Only an operator sees the changes of znodes.")
 	@GetMapping("/api/v1/changes")
 	ChangesView changes(
 			@Parameter(description = "Return only the changes of this znode.",
 					example = "/servers/bikesvc0000000010") @RequestParam(required = false) @Nullable String path,
-			@Parameter(description = "The maximum number of changes, from 1 to 1000.") @RequestParam(
+			@Parameter(description = "Return only the changes of this area.") @RequestParam(
+					required = false) @Nullable Area area,
+			@Parameter(description = "The maximum number of changes, from 1 to 11000.") @RequestParam(
 					defaultValue = "100") int limit,
 			HttpServletRequest request) {
 		int maxResults = InvalidRequestException.checked("limit", limit, ChangeLog.MAX_RECORDS);
@@ -50,6 +52,7 @@ class ChangesController {
 		return new ChangesView(this.log.latest()
 			.filter((change) -> operator || change.area() != Area.ZNODE)
 			.filter((change) -> path == null || path.equals(change.path()))
+			.filter((change) -> area == null || area == change.area())
 			.limit(maxResults)
 			.toList());
 	}

@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.roster.coordination.Coordination;
@@ -121,6 +122,18 @@ public final class Journal implements AutoCloseable {
 			List<Node> excess = latest().stream().skip(maxRecords).toList();
 			for (Node node : excess) {
 				CompletableFuture<Reply> unused = session.delete(node.path());
+			}
+		}
+	}
+
+	/**
+	 * Deletes the records that are no longer wanted, without waiting for the results.
+	 * @param isWanted is asked once for each record, newest first
+	 */
+	public void retain(Predicate<Node> isWanted) {
+		for (Node record : latest()) {
+			if (!isWanted.test(record)) {
+				CompletableFuture<Reply> unused = this.znodes.get().delete(record.path());
 			}
 		}
 	}
