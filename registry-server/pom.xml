@@ -49,6 +49,11 @@
       <groupId>io.roster</groupId>
       <artifactId>roster-lock-engine</artifactId>
     </dependency>
+    <!-- Its mutex lets the drains of hosts take turns. -->
+    <dependency>
+      <groupId>org.apache.curator</groupId>
+      <artifactId>curator-recipes</artifactId>
+    </dependency>
     <!-- Reads the tar archive of a member's data. -->
     <dependency>
       <groupId>org.apache.commons</groupId>

@@ -17,7 +17,8 @@ record ApplicationsView(
 				example = "12") long ageMs,
 		@Schema(description = "The applications with properties, by name") List<Application> applications,
 		RefusalsView refused,
-		@Schema(description = "The application that was selected, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ApplicationView selected) {
+		@Schema(description = "The application that was selected, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ApplicationView selected,
+		@Schema(description = "The result of the search, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FoundProperties found) {
 
 	/**
 	 * An application and the number of its stored properties.

@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
+import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.shared.changes.Author;
 import io.swagger.v3.oas.annotations.Operation;
@@ -46,6 +47,8 @@ class ConfigController {
 
 	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
 
+	private static final int MAX_STEPS = 1000;
+
 	private final ConfigTree tree;
 
 	private final ConfigWriter writer;
@@ -60,9 +63,11 @@ class ConfigController {
 	@GetMapping
 	CompletableFuture<ResponseEntity<ApplicationsView>> applications(
 			@Parameter(description = "Also return the properties of this application.",
-					example = "bikesvc") @RequestParam(required = false) @Nullable String selected) {
+					example = "bikesvc") @RequestParam(required = false) @Nullable String selected,
+			@Parameter(description = "Also return the properties whose key or value contains this text, in any case.",
+					example = "redis") @RequestParam(required = false) @Nullable String search) {
 		String valid = (selected != null) ? PropertyKey.requireValidApplication(selected) : null;
-		return respondAfterCatchUp((isBehind) -> this.views.applications(valid, isBehind));
+		return respondAfterCatchUp((isBehind) -> this.views.applications(valid, search, isBehind));
 	}
 
 	/**
@@ -76,6 +81,17 @@ class ConfigController {
 	CompletableFuture<ResponseEntity<ApplicationView>> application(@PathVariable String application) {
 		String valid = PropertyKey.requireValidApplication(application);
 		return respondAfterCatchUp((isBehind) -> this.views.application(valid, isBehind));
+	}
+
+	@Operation(summary = "List the steps of an application",
+			description = "The latest comes first. With a profile, only the steps that have written it.")
+	@GetMapping("/{application}/history/steps")
+	CompletableFuture<ResponseEntity<StepsView>> steps(@PathVariable String application,
+			@Parameter(description = "The maximum number of steps, from 1 to 1000.") @RequestParam(
+					defaultValue = "100") int limit) {
+		String valid = PropertyKey.requireValidApplication(application);
+		int maxSteps = InvalidRequestException.checked("limit", limit, MAX_STEPS);
+		return respondAfterCatchUp((isBehind) -> this.views.steps(valid, maxSteps, isBehind));
 	}
 
 	@Operation(summary = "List the versions of a property",

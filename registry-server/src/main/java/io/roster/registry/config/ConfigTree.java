@@ -329,7 +329,8 @@ public class ConfigTree {
 		return HISTORY_ROOT + "/" + key.application() + "/" + key.znodeName();
 	}
 
-	private @Nullable PropertyVersion parse(Node node) {
+	/** Returns the version in a history record, or {@code null} if it is invalid. */
+	@Nullable PropertyVersion parse(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();
 		if (data == null || stat == null) {

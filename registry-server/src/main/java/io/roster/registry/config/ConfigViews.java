@@ -46,10 +46,11 @@ public class ConfigViews {
 	 * properties, and the values that instances refuse. Fails if the values are not
 	 * loaded yet.
 	 * @param selected an application whose properties to include, or {@code null}
+	 * @param search a text to find in the keys and values, or {@code null}
 	 * @param isBehind whether catching up has failed, so that the view must be marked as
 	 * stale
 	 */
-	ApplicationsView applications(@Nullable String selected, boolean isBehind) {
+	ApplicationsView applications(@Nullable String selected, @Nullable String search, boolean isBehind) {
 		Snapshot snapshot = this.tree.requireLoadedValues();
 		List<ApplicationsView.Application> applications = snapshot.children(this.tree.root())
 			.stream()
@@ -64,8 +65,19 @@ public class ConfigViews {
 		if (selected != null) {
 			selectedView = application(selected, isBehind);
 		}
+		FoundProperties found = (search != null) ? FoundProperties.search(snapshot, this.tree.root(), search) : null;
 		return new ApplicationsView(Long.toString(snapshot.revision()), stale, ageMs, applications, refusals,
-				selectedView);
+				selectedView, found);
+	}
+
+	/**
+	 * Returns the latest steps of an application. Fails if the history is not loaded yet.
+	 */
+	StepsView steps(String application, int limit, boolean isBehind) {
+		ApplicationHistory history = new ApplicationHistory(this.tree, application);
+		List<Step> steps = history.steps();
+		return new StepsView(history.application(), isBehind || this.tree.isStale(), steps.size(),
+				steps.stream().limit(limit).toList());
 	}
 
 	/**

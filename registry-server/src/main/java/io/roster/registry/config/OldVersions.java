@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 public class OldVersions {
 
-	private static final Duration KEPT_AFTER_DELETION = Duration.ofDays(30);
+	static final Duration KEPT_AFTER_DELETION = Duration.ofDays(30);
 
 	/**
 	 * The minimum age of a record before a missing value counts as deleted. A record can

@@ -1,5 +1,5 @@
 /**
- * The instances of services: their registration, catalog, health checks, history,
+ * The instances of services: their registration, catalog, hosts, health checks, history,
  * imports, lanes and reported calls. Begin with the package {@code registration}.
  */
 @NullMarked

@@ -6,6 +6,7 @@ import java.util.Set;
 
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.registration.RegistrationKey;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -18,7 +19,7 @@ interface RemoteRegistry extends AutoCloseable {
 	/**
 	 * The client name under which imported instances are registered.
 	 */
-	String CLIENT = "import";
+	String CLIENT = RegistrationKey.IMPORT;
 
 	JsonMapper JSON = JsonMapper.builder().build();
 

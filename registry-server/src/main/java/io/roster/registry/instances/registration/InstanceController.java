@@ -3,25 +3,16 @@ package io.roster.registry.instances.registration;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 
-import io.roster.coordination.Coordination;
-import io.roster.coordination.thread.Tasks;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceEdit;
-import io.roster.discovery.InstanceEditor;
 import io.roster.discovery.InstanceStatus;
-import io.roster.discovery.InstanceTooLargeException;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceList;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.http.problem.ProblemException;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.ChangeLogEntry;
-import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -29,8 +20,6 @@ import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.web.bind.annotation.PatchMapping;
@@ -50,13 +39,7 @@ class InstanceController {
 
 	private final Directory directory;
 
-	private final Coordination coordination;
-
-	private final ClientStates clientStates;
-
-	private final Registrations registrations;
-
-	private final ChangeLog changeLog;
+	private final OperatorEdits edits;
 
 	/**
 	 * Changes the status or the metadata of an instance, adds an entry to the change log,
@@ -87,54 +70,8 @@ class InstanceController {
 			.stream()
 			.filter((each) -> each.id().equals(id) && !each.suspect())
 			.findFirst()
-			.orElseThrow(() -> noSuchInstance(name, id));
-		Op changeLogEntry = changeLogOp(instance, body, author);
-		return Tasks.withTimeout(edit(instance, edit, changeLogEntry)).handle((edited, failure) -> {
-			if (failure != null) {
-				throw toProblem(instance, failure);
-			}
-			return InstanceView.of(edited);
-		});
-	}
-
-	/**
-	 * If a client of another protocol or a health check can overwrite the instance znode,
-	 * the edit must also be stored in the registration record. Completes once this
-	 * replica sees the change.
-	 */
-	private CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Op changeLogEntry) {
-		if (this.clientStates.keepsOperatorEdits(instance)) {
-			return this.registrations.edit(instance, edit.status(), edit.metadata(), List.of(changeLogEntry));
-		}
-		return new InstanceEditor(this.coordination).edit(instance, edit, List.of(changeLogEntry))
-			.thenCompose((edited) -> this.directory.caughtUp().thenApply((done) -> edited));
-	}
-
-	/** Also sends a request to create the root znode of the log, if it is missing. */
-	private Op changeLogOp(Instance instance, InstancePatch body, Author author) {
-		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;
-		return this.changeLog.toOperation(ChangeLogEntry.ofInstance(instance.path(), instance.name(), body.status(),
-				endpoint, InstanceView.registrationOf(instance), author));
-	}
-
-	private static RuntimeException toProblem(Instance instance, Throwable cause) {
-		boolean isInstanceDeleted = cause instanceof KeeperException.NoNodeException missing
-				&& instance.path().equals(missing.getPath());
-		if (cause instanceof ProblemException || isInstanceDeleted) {
-			return noSuchInstance(instance.name(), instance.id());
-		}
-		if (cause instanceof InstanceTooLargeException) {
-			return new InvalidRequestException("metadata", "Invalid value: " + cause.getMessage() + ".");
-		}
-		if (cause instanceof IllegalArgumentException) {
-			return Problem.FOREIGN_INSTANCE
-				.exception("Instance '%s' cannot be changed here: %s.".formatted(instance.id(), cause.getMessage()));
-		}
-		return new CompletionException(cause);
-	}
-
-	private static ProblemException noSuchInstance(String name, String id) {
-		return Problem.NO_SUCH_INSTANCE.exception("Service '%s' has no instance '%s'.".formatted(name, id));
+			.orElseThrow(() -> OperatorEdits.noSuchInstance(name, id));
+		return this.edits.edit(instance, edit, author).thenApply(InstanceView::of);
 	}
 
 	/**

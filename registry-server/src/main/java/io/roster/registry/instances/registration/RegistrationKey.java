@@ -30,6 +30,11 @@ public record RegistrationKey(String client, String scope, String id) {
 	 */
 	static final String REST = "rest";
 
+	/**
+	 * The client type of the copies of another registry's instances.
+	 */
+	public static final String IMPORT = "import";
+
 	private static final String PREFIX = REST + "-";
 
 	private static final int HASH_LENGTH = 40;

@@ -30,6 +30,7 @@ class OpenApiConfiguration {
 
 	private static final List<Parameter> PARAMETERS = List.of(parameter("name", "example", "The name of the service."),
 			parameter("id", "example0000000000", "The id of the instance, from the answer to its registration."),
+			parameter("host", "10.20.1.3", "The address that the instances have registered, without the port."),
 			parameter("application", "bikesvc",
 					"The name of the application, or application for all applications. "
 							+ "A profile follows a comma: bikesvc,dev."),

@@ -68,6 +68,14 @@ public enum Problem implements ProblemType {
 	NO_SUCH_INSTANCE(HttpStatus.NOT_FOUND, "There is no such instance",
 			"Read the list of its service again: it may be back under another id. Nothing was changed."),
 
+	/** No instance has the given address. */
+	NO_SUCH_HOST(HttpStatus.NOT_FOUND, "There is no such host",
+			"Give the whole address as the instances have registered it, without a port; nothing was changed."),
+
+	/** The drain of a host would leave a service without a usable instance. */
+	LAST_INSTANCES(HttpStatus.CONFLICT, "A service would have no usable instance",
+			"Start instances on another host, or force the drain; nothing was changed."),
+
 	/**
 	 * The instance's znode has a format that cannot store a status.
 	 */
@@ -135,6 +143,14 @@ public enum Problem implements ProblemType {
 	 */
 	CONFIG_CHANGED(HttpStatus.PRECONDITION_FAILED, "The property was changed in between",
 			"Read it again before you retry; nothing was changed."),
+
+	/** The history of an application has no such step. */
+	NO_SUCH_STEP(HttpStatus.NOT_FOUND, "There is no such step",
+			"Read the history of the application; nothing was changed."),
+
+	/** A step cannot be undone as a whole. */
+	UNDO_REFUSED(HttpStatus.CONFLICT, "The step cannot be undone",
+			"Write the values that you want as a new step; nothing was changed."),
 
 	/**
 	 * The change affects ZooKeeper's own znodes, or affects a protected znode without

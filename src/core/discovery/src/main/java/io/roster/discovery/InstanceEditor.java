@@ -70,6 +70,19 @@ public final class InstanceEditor {
 		return Tasks.withCause(edit(Znodes.of(this.coordination), instance, edit, otherOperations, MAX_ATTEMPTS));
 	}
 
+	/**
+	 * Returns what a change would make of an instance, without writing it.
+	 * @param instance the instance, as listed by a directory
+	 * @param edit the change to try
+	 * @return a future as for {@link #edit(Instance, InstanceEdit)}
+	 */
+	public CompletableFuture<Instance> preview(Instance instance, InstanceEdit edit) {
+		return Tasks.withCause(Znodes.of(this.coordination).read(instance.path()).thenApply((read) -> {
+			byte[] editedData = InstanceFormat.edit(Objects.requireNonNullElse(read.node().data(), new byte[0]), edit);
+			return instance.withData(InstanceFormat.read(editedData));
+		}));
+	}
+
 	private static CompletableFuture<Instance> edit(Znodes znodes, Instance instance, InstanceEdit edit,
 			List<Op> otherOperations, int remainingAttempts) {
 		return znodes.read(instance.path()).thenCompose((read) -> {

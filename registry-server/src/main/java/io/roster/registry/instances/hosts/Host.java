@@ -1,0 +1,64 @@
+package io.roster.registry.instances.hosts;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+import io.roster.discovery.Instance;
+import io.roster.registry.instances.registration.RegistrationKey;
+
+/**
+ * A machine, identified by the address that its instances have registered. No name is
+ * resolved, so a machine's name and its IP address are two hosts.
+ */
+final class Host {
+
+	private static final Pattern IPV6_LITERAL = Pattern.compile("[0-9a-f]*:[0-9a-f]*:[0-9a-f:.]*");
+
+	private final String name;
+
+	private final String canonicalName;
+
+	Host(String name) {
+		this.name = name.strip();
+		this.canonicalName = canonical(name);
+	}
+
+	/** Returns the address as the caller has typed it. */
+	String name() {
+		return this.name;
+	}
+
+	/** Returns whether the instance is one of this registry, and runs on this host. */
+	boolean runs(Instance instance) {
+		String address = instance.address();
+		return address != null && canonical(address).equals(this.canonicalName) && !isCopy(instance);
+	}
+
+	/**
+	 * Returns whether the instance was imported from another registry, in whose network
+	 * the same address can belong to another machine.
+	 */
+	static boolean isCopy(Instance instance) {
+		return RegistrationKey.clientOf(instance.registrationId()).equals(RegistrationKey.IMPORT);
+	}
+
+	private static String canonical(String address) {
+		String text = address.strip().toLowerCase(Locale.ROOT);
+		if (text.startsWith("[") && text.endsWith("]")) {
+			text = text.substring(1, text.length() - 1);
+		}
+		if (text.contains(":") && IPV6_LITERAL.matcher(text).matches()) {
+			try {
+				// The brackets rule out a query of the DNS.
+				return InetAddress.getByName("[" + text + "]").getHostAddress();
+			}
+			catch (UnknownHostException ex) {
+				return text;
+			}
+		}
+		return text.endsWith(".") ? text.substring(0, text.length() - 1) : text;
+	}
+
+}

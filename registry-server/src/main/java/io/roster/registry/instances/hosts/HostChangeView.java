@@ -1,0 +1,55 @@
+package io.roster.registry.instances.hosts;
+
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.registration.InstanceView;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The result of draining a host, or of putting it back into service.
+ */
+@Schema(name = "HostChange", description = "What has happened to each instance of a host.")
+record HostChangeView(@Schema(description = "The address", example = "10.20.1.3") String host,
+		@Schema(description = "Whether the changes were only tried") boolean dryRun,
+		@Schema(description = "The wanted status") InstanceStatus status,
+		@Schema(description = "The services that a forced drain leaves without a usable instance",
+				example = "[]") List<String> lastOf,
+		@Schema(description = "All instances of the host, by service and port") List<Line> instances) {
+
+	/**
+	 * What has happened to one instance.
+	 */
+	@Schema(name = "HostChangeLine", description = "What has happened to one instance.")
+	record Line(@Schema(description = "In a dry run, what would happen") Outcome outcome, @Schema(
+			description = "Why it has failed",
+			example = "The instance is no longer registered.") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String problem,
+			InstanceView instance) {
+
+		static Line of(Outcome outcome, Instance instance) {
+			return new Line(outcome, null, InstanceView.of(instance));
+		}
+
+		static Line failed(Instance instance, String problem) {
+			return new Line(Outcome.FAILED, problem, InstanceView.of(instance));
+		}
+
+	}
+
+	enum Outcome {
+
+		/** The instance has received the wanted status. */
+		CHANGED,
+
+		/** The instance was left alone, because of the status that it had. */
+		UNCHANGED,
+
+		/** The instance should have the wanted status, and may not have it. */
+		FAILED
+
+	}
+
+}

@@ -1,0 +1,147 @@
+package io.roster.registry.instances.hosts;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Predicate;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.znode.Znodes;
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceStatus;
+import io.roster.discovery.directory.Directory;
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.hosts.HostChangeView.Line;
+import io.roster.registry.instances.hosts.HostChangeView.Outcome;
+import io.roster.registry.instances.registration.OperatorEdits;
+import io.roster.registry.shared.BoundedCall;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.problem.Problem;
+import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.KeeperException;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Sets the status of the instances of a host, each in a transaction of its own, so that
+ * one that cannot be changed does not hold up the others. The methods block.
+ */
+@Component
+@RequiredArgsConstructor
+class HostDrains {
+
+	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
+
+	private static final int MAX_WRITES_IN_FLIGHT = 100;
+
+	private final Coordination coordination;
+
+	private final Directory directory;
+
+	private final OperatorEdits edits;
+
+	private final DrainTurns turns;
+
+	/**
+	 * Gives the wanted status to the instances that are {@code UP}.
+	 * @param force whether a service may be left without a usable instance
+	 */
+	HostChangeView drain(Change change, boolean force) throws Exception {
+		return change.dryRun() ? checkAndDrain(change, force) : this.turns.inTurn(() -> checkAndDrain(change, force));
+	}
+
+	private HostChangeView checkAndDrain(Change change, boolean force) throws KeeperException, InterruptedException {
+		HostSurvey survey = survey(change.host());
+		List<String> dependent = survey.dependentServices();
+		if (!dependent.isEmpty() && !force) {
+			throw Problem.LAST_INSTANCES
+				.exception("%s has the last usable instances of %s.".formatted(change.host().name(),
+						String.join(", ", dependent)))
+				.with("services", dependent);
+		}
+		return apply(change, survey, dependent, (instance) -> instance.status() == InstanceStatus.UP);
+	}
+
+	/**
+	 * Removes the status that an operator has set. An instance that drains itself while
+	 * it stops, or that fails its health check, is left alone.
+	 * @param alsoOutOfService whether to remove {@code OUT_OF_SERVICE}, too
+	 */
+	HostChangeView undrain(Change change, boolean alsoOutOfService) throws KeeperException, InterruptedException {
+		return apply(change, survey(change.host()), List.of(), (instance) -> this.edits.hasOperatorStatus(instance)
+				&& (alsoOutOfService || instance.status() == InstanceStatus.DRAINING));
+	}
+
+	/** The directory must include what was just drained at another replica. */
+	private HostSurvey survey(Host host) throws KeeperException, InterruptedException {
+		BoundedCall.await(Znodes.of(this.coordination).sync().thenCompose((synced) -> {
+			synced.requireSuccess();
+			return this.directory.caughtUp();
+		}), CATCH_UP_TIMEOUT);
+		if (this.directory.stale()) {
+			throw new ProblemException(
+					Problem.ENSEMBLE_UNREACHABLE.because("The instances are not current; nothing was changed."), 1);
+		}
+		return HostSurvey.of(host, this.directory);
+	}
+
+	private HostChangeView apply(Change change, HostSurvey survey, List<String> lastOf, Predicate<Instance> isMeant) {
+		List<CompletableFuture<Line>> lines = new ArrayList<>();
+		for (Instance instance : survey.instances()) {
+			if (lines.size() >= MAX_WRITES_IN_FLIGHT) {
+				lines.get(lines.size() - MAX_WRITES_IN_FLIGHT).join();
+			}
+			lines.add(isMeant.test(instance) ? apply(change, instance)
+					: CompletableFuture.completedFuture(Line.of(Outcome.UNCHANGED, instance)));
+		}
+		return new HostChangeView(change.host().name(), change.dryRun(), change.status(), lastOf,
+				lines.stream().map(CompletableFuture::join).toList());
+	}
+
+	private CompletableFuture<Line> apply(Change change, Instance instance) {
+		if (instance.suspect()) {
+			return CompletableFuture.completedFuture(
+					Line.failed(instance, "It has lost its connection to ZooKeeper, and callers may still use it."));
+		}
+		if (change.dryRun()) {
+			return this.edits.checkEditable(instance)
+				.handle((done, failure) -> (failure == null) ? Line.of(Outcome.CHANGED, instance)
+						: Line.failed(instance, describe(failure)));
+		}
+		return this.edits.setStatus(instance, change.status(), change.author()).handle((edited, failure) -> {
+			if (failure != null) {
+				return Line.failed(instance, describe(failure));
+			}
+			if (edited.status() != change.status()) {
+				return Line.failed(edited,
+						"Its own status or its health check keeps it from being " + change.status() + ".");
+			}
+			return Line.of(Outcome.CHANGED, edited);
+		});
+	}
+
+	private static String describe(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException && failure.getCause() != null) ? failure.getCause()
+				: failure;
+		if (cause instanceof ProblemException problem) {
+			return String.valueOf(problem.getBody().getDetail());
+		}
+		if (cause instanceof InvalidRequestException invalid) {
+			return invalid.reason();
+		}
+		if (cause instanceof KeeperException refusal) {
+			return "ZooKeeper answers " + refusal.code() + ".";
+		}
+		return "ZooKeeper has not confirmed the change.";
+	}
+
+	/**
+	 * A request to change the instances of a host.
+	 */
+	record Change(Host host, InstanceStatus status, Author author, boolean dryRun) {
+	}
+
+}

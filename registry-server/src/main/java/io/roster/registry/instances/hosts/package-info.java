@@ -1,0 +1,8 @@
+/**
+ * Finds the instances of one machine, and drains them together. Begin with
+ * {@code HostController}.
+ */
+@NullMarked
+package io.roster.registry.instances.hosts;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,198 @@
+package io.roster.registry.config;
+
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.AbstractServerTests;
+import io.roster.registry.ApiClient;
+import io.roster.registry.Problems;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.test.context.TestPropertySource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+
+/** In the JSON, {@code '} stands for {@code "}. */
+@TestPropertySource(properties = "test.own=config-steps")
+@Tag("slow")
+class ConfigUndoTests extends AbstractServerTests {
+
+	@Test
+	void anUndoIsOneStepWithAllProfilesAndCanBeUndone() throws Exception {
+		this.nodes.write("/config/released/external", "old");
+		String first = step("released", "{'key':'a','value':'1'},{'key':'gone','value':'x','profile':'dev'}");
+		step("released-too", "{'key':'a','value':'1'}");
+		String release = step("released", "{'key':'a','value':'2'},{'key':'new','value':''},"
+				+ "{'key':'external','value':'new'},{'key':'gone','delete':true,'profile':'dev'}");
+		JsonNode steps = this.api.json("/api/v1/config/released/history/steps").get("steps");
+		assertThat(steps.findValuesAsString("version")).containsExactly(release, first);
+		assertThat(steps.get(0).findValuesAsString("key")).containsExactly("a", "external", "new", "gone");
+
+		JsonNode preview = this.api.json("/api/v1/config/released,dev/history/undo");
+		assertThat(preview.at("/step/version").asString()).isEqualTo(release);
+		assertThat(preview.get("changes")).hasSize(4);
+		assertThat(values("released")).containsExactly("a=2", "external=new", "new=");
+
+		String undo = ApiClient.json(undo("released", release)).get("version").asString();
+		assertThat(values("released")).containsExactly("a=1", "external=old");
+		assertThat(values("released,dev")).containsExactly("gone=x");
+		JsonNode latest = this.api.json("/api/v1/config/released/history/steps?limit=1").at("/steps/0");
+		assertThat(latest.get("changes")).hasSize(4);
+		assertThat(latest.get("reason").asString()).isEqualTo("Undo of step " + release);
+
+		Problems.assertProblem(undo("released", release), 409, "undo-refused");
+		assertThat(undo("released", undo).statusCode()).isEqualTo(200);
+		assertThat(values("released")).containsExactly("a=2", "external=new", "new=");
+		assertThat(values("released,dev")).isEmpty();
+	}
+
+	@Test
+	void anEarlierStepIsUndoneBesideLaterOnesOfOtherKeys() throws Exception {
+		String earlier = step("earlier", "{'key':'a','value':'1'}");
+		for (int i = 0; i < 22; i++) {
+			step("earlier", "{'key':'later','value':'" + i + "'}");
+		}
+		assertThat(undo("earlier", earlier).statusCode()).isEqualTo(200);
+		assertThat(values("earlier")).containsExactly("later=21");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "same", "deleted", "revived", "revived-and-deleted", "zkcli", "zkcli-deleted" })
+	void oneValueThatWasWrittenAgainStopsTheWholeUndo(String how) throws Exception {
+		String application = "again-" + how;
+		step(application, "{'key':'a','value':'1'},{'key':'b','value':'1'},{'key':'c','value':'1'}");
+		String release = step(application, "{'key':'a','value':'2'},{'key':'b','value':'2'},{'key':'c','delete':true}");
+		switch (how) {
+			case "same" -> step(application, "{'key':'b','value':'2'}");
+			case "deleted" -> step(application, "{'key':'b','delete':true}");
+			case "zkcli" -> this.nodes.write("/config/" + application + "/c", "3");
+			case "zkcli-deleted" -> this.nodes.delete("/config/" + application + "/b");
+			default -> step(application, "{'key':'c','value':'3'}");
+		}
+		if (how.equals("revived-and-deleted")) {
+			step(application, "{'key':'c','delete':true}");
+		}
+		assertRefused(application, release, "Written again");
+	}
+
+	@Test
+	void aStepIsNotUndoneInPartWhenOneOfItsRecordsIsGone() throws Exception {
+		String release = step("trimmed", "{'key':'a','value':'1'},{'key':'busy','value':'1'}");
+		for (int i = 0; i < 20; i++) {
+			step("trimmed", "{'key':'busy','value':'" + i + "'}");
+		}
+		assertRefused("trimmed", release, "'busy' of trimmed was written too often");
+	}
+
+	@Test
+	void aValueIsNotDeletedBecauseItsEarlierRecordIsGone() throws Exception {
+		step("forgotten", "{'key':'a','value':'1'}");
+		String release = step("forgotten", "{'key':'a','value':'2'}");
+		this.nodes.delete("/roster/config/forgotten/a/v0000000000");
+		assertRefused("forgotten", release, "no longer known");
+	}
+
+	@Test
+	void aRestoredDeletionIsNotTakenForAWholeStep() throws Exception {
+		this.nodes.write("/roster/config/restored/a/v0000000000", "{\"by\":\"ann\",\"value\":\"1\"}");
+		this.nodes.write("/roster/config/restored/a/v0000000001", "{\"by\":\"ann\"}");
+		assertRefused("restored",
+				this.api.json("/api/v1/config/restored/history/steps").at("/steps/0/version").asString(),
+				"restored from a backup");
+	}
+
+	@Test
+	void aStepOlderThanTheHistoryOfDeletionsIsRefused(@Autowired ConfigTree tree) throws Exception {
+		step("aged", "{'key':'a','value':'1'}");
+		tree.catchUp().get();
+		ApplicationHistory history = new ApplicationHistory(tree, "aged");
+		Step step = history.steps().get(0);
+		Instant day29 = step.at().plus(Duration.ofDays(29));
+		assertThat(new Undo(history, step, tree, (version) -> true, day29).edits()).hasSize(1);
+		assertThatExceptionOfType(ProblemException.class)
+			.isThrownBy(() -> new Undo(history, step, tree, (version) -> true, day29.plus(Duration.ofDays(2))))
+			.withMessageContaining("older than 30 days");
+	}
+
+	@Test
+	void aValueThatAnotherProgramHadDeletedDoesNotComeBack() throws Exception {
+		step("unseen", "{'key':'a','value':'1'}");
+		this.nodes.delete("/config/unseen/a");
+		assertThat(undo("unseen", step("unseen", "{'key':'a','value':'2'}")).statusCode()).isEqualTo(200);
+		assertThat(values("unseen")).isEmpty();
+	}
+
+	@Test
+	void aDeletionIsUndoneAndAStepWithoutEffectWritesNothing() throws Exception {
+		step("plain", "{'key':'cors[/**]','value':'1'}");
+		assertThat(undo("plain", step("plain", "{'key':'cors[/**]','delete':true}")).statusCode()).isEqualTo(200);
+		assertThat(values("plain")).containsExactly("cors[/**]=1");
+		JsonNode nothing = ApiClient.json(undo("plain", step("plain", "{'key':'cors[/**]','value':'1'}")));
+		assertThat(nothing.get("changes")).isEmpty();
+		assertThat(nothing.has("version")).isFalse();
+	}
+
+	@Test
+	void anUnknownOrMissingStepIsRejected() throws Exception {
+		Problems.assertProblem(this.api.get("/api/v1/config/stepless/history/undo"), 404, "no-such-step");
+		Problems.assertProblem(undo("stepless", "1"), 404, "no-such-step");
+		Problems.assertProblem(undo("stepless", "last"), 400, "invalid-request");
+		Problems.assertProblem(this.api.send("POST", "/api/v1/config/stepless/history/undo", "{}"), 400,
+				"invalid-request");
+	}
+
+	@Test
+	void aSearchFindsKeysAndValuesOfAllApplications() throws Exception {
+		step("sought", "{'key':'Needle.host','value':'1'},{'key':'url','value':'a-needle','profile':'dev'}");
+		step("sought",
+				IntStream.range(0, 201)
+					.mapToObj("{'key':'hay%d','value':'1'}"::formatted)
+					.collect(Collectors.joining(",")));
+		assertThat(this.api.json("/api/v1/config?search=NEEDLE").get("found").findValuesAsString("application"))
+			.containsExactly("sought", "sought,dev");
+		JsonNode many = this.api.json("/api/v1/config?search=hay").get("found");
+		assertThat(many.get("total").asInt()).isEqualTo(201);
+		assertThat(many.get("properties")).hasSize(200);
+		assertThat(this.api.json("/api/v1/config").has("found")).isFalse();
+	}
+
+	private void assertRefused(String application, String version, String cause) throws Exception {
+		List<String> before = values(application);
+		HttpResponse<String> refused = undo(application, version);
+		Problems.assertProblem(refused, 409, "undo-refused");
+		assertThat(refused.body()).contains(cause);
+		assertThat(values(application)).isEqualTo(before);
+	}
+
+	private String step(String application, String changes) throws Exception {
+		HttpResponse<String> written = this.api.send("POST", "/api/v1/config/" + application,
+				("{'changes':[" + changes + "]}").replace('\'', '"'));
+		assertThat(written.statusCode()).as(written.body()).isEqualTo(200);
+		return ApiClient.json(written).get("version").asString();
+	}
+
+	private HttpResponse<String> undo(String application, String version) throws Exception {
+		return this.api.send("POST", "/api/v1/config/" + application + "/history/undo",
+				ApiClient.body("version", version));
+	}
+
+	private List<String> values(String application) throws Exception {
+		return this.api.json("/api/v1/config/" + application)
+			.get("properties")
+			.propertyStream()
+			.map((each) -> each.getKey() + "=" + each.getValue().get("value").asString())
+			.toList();
+	}
+
+}

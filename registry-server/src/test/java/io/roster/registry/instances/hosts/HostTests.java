@@ -1,0 +1,181 @@
+package io.roster.registry.instances.hosts;
+
+import java.net.http.HttpResponse;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+
+import io.roster.registry.AbstractRegistryTests;
+import io.roster.registry.ApiClient;
+import io.roster.registry.Nodes;
+import io.roster.registry.Problems;
+import io.roster.registry.instances.registration.RegistrationKey;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
+
+import org.springframework.web.util.UriUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** Each test has addresses of its own. In the JSON, {@code '} stands for {@code "}. */
+@Tag("slow")
+class HostTests extends AbstractRegistryTests {
+
+	private final List<String> registrations = new ArrayList<>();
+
+	@AfterEach
+	void deregister() throws Exception {
+		for (String path : this.registrations) {
+			this.api.send("DELETE", path);
+		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "192.0.2.3, ' 192.0.2.3 ', 192.0.2.31", "vm-7.example.com, VM-7.Example.com., vm-7",
+			"2001:db8:0:0:0:0:0:a, [2001:DB8::A], 2001:db8::a:1" })
+	void aHostIsTheWholeAddressInAnySpelling(String registered, String typed, String similar) throws Exception {
+		add("host-found", registered, "UP");
+		add("host-found@anna", registered, "UP");
+		add("host-similar", similar, "UP");
+		assertThat(this.api.json("/api/v1/hosts/" + UriUtils.encode(typed, "UTF-8")).get("instances").valueStream())
+			.map((instance) -> instance.get("name").asString())
+			.containsExactly("host-found", "host-found@anna");
+	}
+
+	@Test
+	void aCopyIsNeitherOnAHostNorASubstitute() throws Exception {
+		String id = new RegistrationKey(RegistrationKey.IMPORT, "west", "1").registrationId();
+		add("host-copied", data("host-copied", "192.0.2.10", "UP").put("id", id));
+		add("host-copied", "192.0.2.11", "UP");
+		Problems.assertProblem(this.api.get("/api/v1/hosts/192.0.2.10"), 404, "no-such-host");
+		Problems.assertProblem(post("192.0.2.10/drain", "{}"), 404, "no-such-host");
+		Problems.assertProblem(post("192.0.2.11/drain", "{}"), 409, "last-instances");
+	}
+
+	@Test
+	void aDrainAndItsReverseLeaveOtherStatusesAlone() throws Exception {
+		String host = "192.0.2.20";
+		add("host-a", host, "UP");
+		add("host-a", "192.0.2.21", "UP");
+		add("host-a@anna", host, "UP");
+		add("host-stopping", host, "DRAINING");
+		String sick = add("host-sick", host, "UP");
+		this.api.send("PATCH", "/api/v1/services/host-sick/instances/" + sick,
+				ApiClient.body("status", "OUT_OF_SERVICE"));
+
+		assertThat(outcomes(post(host + "/drain", "{'dryRun':true}"))).containsExactly("host-a CHANGED UP",
+				"host-a@anna CHANGED UP", "host-sick UNCHANGED OUT_OF_SERVICE", "host-stopping UNCHANGED DRAINING");
+		assertThat(outcomes(post(host + "/drain", "{'reason':'patch day'}"))).containsExactly("host-a CHANGED DRAINING",
+				"host-a@anna CHANGED DRAINING", "host-sick UNCHANGED OUT_OF_SERVICE",
+				"host-stopping UNCHANGED DRAINING");
+		assertThat(outcomes(post(host + "/drain", "{}"))).allMatch((line) -> line.contains("UNCHANGED"));
+		assertThat(this.api.json("/api/v1/hosts/" + host).at("/instances/0/statusSetting/reason").asString())
+			.isEqualTo("patch day");
+		assertThat(outcomes(post(host + "/undrain", "{}"))).containsExactly("host-a CHANGED UP",
+				"host-a@anna CHANGED UP", "host-sick UNCHANGED OUT_OF_SERVICE", "host-stopping UNCHANGED DRAINING");
+		assertThat(outcomes(post(host + "/undrain", "{'outOfService':true}"))).containsExactly("host-a UNCHANGED UP",
+				"host-a@anna UNCHANGED UP", "host-sick CHANGED UP", "host-stopping UNCHANGED DRAINING");
+	}
+
+	@Test
+	void theLastUsableInstanceOfAServiceStopsTheWholeDrainUnlessItIsForced() throws Exception {
+		String host = "192.0.2.30";
+		for (String service : List.of("host-b", "host-last", "host-laptop")) {
+			add(service, host, "UP");
+		}
+		add("host-b", "192.0.2.31", "UP");
+		add("host-last", "192.0.2.31", "DRAINING");
+		add("host-laptop@anna", "192.0.2.31", "UP");
+		for (String body : List.of("{}", "{'dryRun':true}")) {
+			HttpResponse<String> refused = post(host + "/drain", body);
+			Problems.assertProblem(refused, 409, "last-instances");
+			assertThat(ApiClient.json(refused).get("services")).hasToString("[\"host-laptop\",\"host-last\"]");
+		}
+		assertThat(this.api.json("/api/v1/hosts/" + host).findValuesAsString("status")).containsOnly("UP");
+		HttpResponse<String> forced = post(host + "/drain", "{'force':true,'outOfService':true}");
+		assertThat(outcomes(forced)).hasSize(3).allMatch((line) -> line.endsWith(" CHANGED OUT_OF_SERVICE"));
+		assertThat(ApiClient.json(forced).get("lastOf")).hasSize(2);
+	}
+
+	@Test
+	void anInstanceThatCannotBeChangedIsNamedAndHoldsUpNoOther() throws Exception {
+		String host = "192.0.2.40";
+		awaitListed("host-bare", this.nodes.add("host-bare", host + ":9001"));
+		register("host-rest", host);
+		assertThat(outcomes(post(host + "/drain", "{'force':true,'dryRun':true}")))
+			.containsExactly("host-bare FAILED UP", "host-rest CHANGED UP");
+		HttpResponse<String> drained = post(host + "/drain", "{'force':true}");
+		assertThat(outcomes(drained)).containsExactly("host-bare FAILED UP", "host-rest CHANGED DRAINING");
+		assertThat(ApiClient.json(drained).at("/instances/0/problem").asString()).contains("cannot be changed");
+	}
+
+	@Test
+	void drainsOfAllHostsAtOnceLeaveOneInstance() throws Exception {
+		List<Callable<Integer>> drains = new ArrayList<>();
+		for (int i = 50; i < 56; i++) {
+			String host = "192.0.2." + i;
+			add("host-race", host, "UP");
+			drains.add(() -> post(host + "/drain", "{}").statusCode());
+		}
+		ExecutorService threads = Executors.newFixedThreadPool(drains.size());
+		try {
+			assertThat(threads.invokeAll(drains)).map(Future::get)
+				.containsExactlyInAnyOrder(200, 200, 200, 200, 200, 409);
+		}
+		finally {
+			threads.shutdown();
+		}
+		assertThat(this.api.json("/api/v1/services/host-race").findValuesAsString("status")).containsOnlyOnce("UP");
+	}
+
+	private void register(String service, String host) throws Exception {
+		String instances = "/api/v1/services/" + service + "/instances";
+		HttpResponse<String> registered = this.api.send("POST", instances,
+				"{\"address\":\"%s\",\"port\":9002,\"ttl\":\"10m\"}".formatted(host));
+		this.registrations.add(instances + "/" + ApiClient.json(registered).findValue("id").asString());
+	}
+
+	private String add(String service, String host, String status) throws Exception {
+		return add(service, data(service, host, status));
+	}
+
+	private String add(String service, ObjectNode data) throws Exception {
+		return awaitListed(service, this.nodes.add(service, data.toString()));
+	}
+
+	private static ObjectNode data(String service, String host, String status) {
+		return ((ObjectNode) ApiClient.parse(Nodes.instance(service, 9001, status))).put("address", host)
+			.put("id", service + host);
+	}
+
+	private String awaitListed(String service, String id) {
+		await().atMost(Duration.ofSeconds(30))
+			.until(() -> this.api.json("/api/v1/services/" + service).findValuesAsString("id").contains(id));
+		return id;
+	}
+
+	private HttpResponse<String> post(String path, String body) throws Exception {
+		return this.api.send("POST", "/api/v1/hosts/" + path, body.replace('\'', '"'));
+	}
+
+	private static List<String> outcomes(HttpResponse<String> response) {
+		assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+		return ApiClient.json(response).get("instances").valueStream().map(HostTests::describe).toList();
+	}
+
+	private static String describe(JsonNode line) {
+		return String.join(" ", line.at("/instance/name").asString(), line.get("outcome").asString(),
+				line.at("/instance/status").asString());
+	}
+
+}

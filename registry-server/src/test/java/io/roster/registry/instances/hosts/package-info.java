@@ -1,0 +1,7 @@
+/**
+ * Finding and draining hosts.
+ */
+@NullMarked
+package io.roster.registry.instances.hosts;
+
+import org.jspecify.annotations.NullMarked;
