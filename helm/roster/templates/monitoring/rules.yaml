@@ -102,6 +102,17 @@ spec:
           "description" "Holders die, stall, or cannot reach the lock service.") }}
         {{- include "roster.alert" (dict
           "root" $
+          "name" "RosterLimitNear"
+          "severity" "warning"
+          "for" "2m"
+          "expr" (printf "max by (app_kubernetes_io_name, limit, principal) (roster_limits_usage{%s}) >= 0.8" $select)
+          "summary" (cat
+            "{{ with $labels.principal }}The principal {{ . }} uses {{ $value | humanizePercentage }} of its share"
+            "of{{ else }}{{ $labels.app_kubernetes_io_name }} uses {{ $value | humanizePercentage }} of{{ end }}"
+            "the limit {{ $labels.limit }}.")
+          "description" "At the limit, Roster refuses further work. The command roster status has the numbers.") }}
+        {{- include "roster.alert" (dict
+          "root" $
           "name" "RosterSessionsLost"
           "severity" "warning"
           "for" "1m"
@@ -164,12 +175,15 @@ spec:
           "expr" (printf "(count(up{%s} == 1) or vector(0)) < %d" $servers $serverCount)
           "summary" "A member or an observer of the ensemble does not answer."
           "description" "The ensemble goes on while a majority of the members is there.") }}
+        {{- /* ZooKeeper 3.10 adds _total to its counters, and moves the unit to the end of the JVM's metrics. */}}
         {{- include "roster.alert" (dict
           "root" $
           "name" "RosterElections"
           "severity" "warning"
           "for" "1m"
-          "expr" (printf "round(max(increase(looking_count{%s}[30m]))) > 3" $members)
+          "expr" (cat
+            (printf "round(max(increase(looking_count{%s}[30m])" $members)
+            (printf "or increase(looking_count_total{%s}[30m]))) > 3" $members))
           "summary" "The ensemble elects again and again."
           "description" "Each time nothing is written for a moment.") }}
         {{- include "roster.alert" (dict
@@ -186,7 +200,9 @@ spec:
           "name" "RosterMemberHeap"
           "severity" "warning"
           "for" "15m"
-          "expr" (printf "max by (pod) (jvm_memory_bytes_used{%s} / jvm_memory_bytes_max{%s}) > 0.9" $heap $heap)
+          "expr" (cat
+            (printf "max by (pod) (jvm_memory_bytes_used{%s} / jvm_memory_bytes_max{%s}" $heap $heap)
+            (printf "or jvm_memory_used_bytes{%s} / jvm_memory_max_bytes{%s}) > 0.9" $heap $heap))
           "summary" "The heap of {{ $labels.pod }} is nearly full."
           "description" "All znodes are in it.") }}
         {{- $claimNames := printf "data(log)?-%s-[0-9]+" (include "roster.name" (dict "root" $ "part" "zookeeper")) }}
@@ -210,6 +226,9 @@ spec:
           for: {{ .for }}
           labels:
             severity: {{ .severity }}
+            {{- /* The expressions aggregate these labels away, but routes and silences need them. */}}
+            namespace: {{ .root.Release.Namespace | quote }}
+            release: {{ .root.Release.Name | quote }}
           annotations:
             summary: {{ .summary | quote }}
             description: {{ .description | quote }}

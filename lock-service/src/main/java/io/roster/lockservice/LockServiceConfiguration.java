@@ -72,7 +72,8 @@ class LockServiceConfiguration {
 		if (total <= 0) {
 			total = OpenRequestLimit.inHalfOfTheHeap(WAITING_CALL_BYTES, server);
 		}
-		return new OpenRequestLimit(perPrincipal, total, new LockProblemType(LockProblem.TOO_MANY_WAITS),
+		return new OpenRequestLimit(perPrincipal, total, "roster.locks.max-waits-per-principal",
+				new LockProblemType(LockProblem.TOO_MANY_WAITS),
 				new LockProblemType(LockProblem.TOO_MANY_WAITS_IN_ALL));
 	}
 

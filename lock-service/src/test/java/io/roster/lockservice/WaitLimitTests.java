@@ -29,8 +29,8 @@ class WaitLimitTests {
 
 	private static final String LEFT = "Further calls may wait here again";
 
-	private final OpenRequestLimit limit = new OpenRequestLimit(100, 4, new LockProblemType(LockProblem.TOO_MANY_WAITS),
-			new LockProblemType(LockProblem.TOO_MANY_WAITS_IN_ALL));
+	private final OpenRequestLimit limit = new OpenRequestLimit(100, 4, "roster.locks.max-waits-per-principal",
+			new LockProblemType(LockProblem.TOO_MANY_WAITS), new LockProblemType(LockProblem.TOO_MANY_WAITS_IN_ALL));
 
 	private final List<CompletableFuture<String>> waiting = new ArrayList<>();
 

@@ -26,21 +26,24 @@ addMessages({
   en: {
     'attention.stale': 'ZooKeeper has not answered for {span}. The console shows the last known ' +
       'state.',
-    'attention.outage': 'The ensemble had no quorum from {from} to {to}.',
-    'attention.even': '{count} members tolerate no more failures than {fewer}: use an odd number.',
+    'attention.outage': 'The ensemble had no quorum from {from} to {to}. ZooKeeper could store no ' +
+      'changes in that time.',
+    'attention.even': 'ZooKeeper has {count} voting members, but survives no more failures than ' +
+      'with {fewer}. Use an odd number of members.',
     'attention.down': '{name}: 0 of {all} {all|instance|instances} up.',
-    'attention.down.many': '{count} services have instances, but 0 up:',
-    'attention.deserted': '{name}: 0 up since {at} ({why}).',
+    'attention.down.many': '{count} services have instances, but none of them is up:',
+    'attention.deserted': '{name}: 0 up since {at}. The service has lost its last instance ' +
+      '({why}).',
     'attention.deserted.many': '{count} services have lost all instances:',
     'attention.last': '{name}: only 1 up, of {before} in the last hour.',
     'attention.last.many': '{count} services have only 1 instance up:',
-    'attention.suspects': '{name}: {suspects} instances may be gone. Their znodes disappeared at ' +
-      'the same time, so Roster still lists them.',
+    'attention.suspects': '{name}: {suspects} instances may be gone. They left ZooKeeper at the ' +
+      'same time, which can be a network fault, so Roster still lists them.',
     'attention.suspects.many': '{count} services have instances that may be gone:',
     'attention.flapping': '{name} comes and goes: it left {times} times since {at} ({why}).',
-    'attention.flapping.many': '{count} instances come and go:',
+    'attention.flapping.many': '{count} instances leave and return again and again:',
     'attention.out': '{name}: {status} since {at}, by {by} ({why}).',
-    'attention.out.many': 'Operators took {count} instances out:',
+    'attention.out.many': 'Operators have stopped the requests to {count} instances:',
     'attention.nolocks': 'The lock service does not answer: {reason}',
     'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.',
     'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.',
@@ -54,28 +57,54 @@ addMessages({
     'attention.refused.many': 'Instances refuse {count} changes of the configuration:',
     'attention.value': '{application}: {key}',
     'attention.deletion': '{application}: the deletion of {key}',
-    'attention.reserve': '{name} lives on its reserve in {centre}: no instance is up here.',
-    'attention.reserve.many': '{count} services live on their reserve:',
-    'attention.centre': 'The reserve in {name} is stale since {at}: its last instances stay.',
-    'attention.centre.many': '{count} reserves are stale:',
-    'attention.import': 'The import of {name} fails: {reason}. Its last instances stay.',
-    'attention.import.many': '{count} imports fail:',
+    'attention.reserve': '{name} lives on its reserve in {centre}: no instance is up here, so its ' +
+      'requests go to that data centre.',
+    'attention.reserve.many': '{count} services have no instance up here, so their requests go ' +
+      'to another data centre:',
+    'attention.centre': 'The list of reserve instances from the data centre {name} has not been ' +
+      'updated since {at}. Roster keeps the last list.',
+    'attention.centre.many': 'The reserve instances from {count} data centres are not updated:',
+    'attention.import': 'The import of {name} fails: {reason}. Roster keeps the instances that ' +
+      'it imported last.',
+    'attention.import.many': '{count} imports from other registries fail:',
     'attention.source': '{service} from {url}',
     'attention.source.all': 'all services from {url}',
+    'attention.unreachable': 'The replica {replica} cannot reach {instances} ' +
+      '{instances|instance|instances} with a health check, such as {example}. Another replica ' +
+      'has taken over. Check the routes, the firewall and the DNS of {replica}.',
+    'attention.limit.total': '{used} of {max} {resource} are in use ({percent}%).',
+    'attention.limit.share': 'The principal {principal} uses {used} of {max} {resource} ' +
+      '({percent}%).',
+    'attention.limit.effect': ' At the limit, further requests fail.',
+    'attention.limit.setting': ' The limit depends on {setting}.',
+    'attention.limit.of.locks': 'locks',
+    'attention.limit.of.lock-names': 'bytes for the names of locks',
+    'attention.limit.of.lock-waiters': 'places for waiters of the lock {subject}',
+    'attention.limit.of.lock-queue': 'places for holders and waiters of the lock {subject}',
+    'attention.limit.of.lock-sequence': 'sequence numbers of the lock {subject}',
+    'attention.limit.of.open-requests': 'streams and waiting calls at one replica of {subject}',
+    'attention.limit.of.registration-names': 'bytes for the names of registrations over HTTP',
+    'attention.limit.of.registration-data': 'bytes for the data of registrations over HTTP',
+    'attention.limit.of.reserve-names': 'bytes for the names of reserve instances',
+    'attention.limit.of.reserve-data': 'bytes for the data of reserve instances',
+    'attention.limit.of.instance-names': 'bytes for the names of local and reserve instances',
+    'attention.limit.of.znode-names': 'bytes for the names of the znodes in {subject}',
+    'attention.limit.of.zookeeper-connections': 'connections to ZooKeeper ({subject})',
     'attention.open': 'Open access: {detail} {action}',
   },
   zh: {
     'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
     'attention.outage': '{from} 至 {to} 集群未达到法定人数。',
-    'attention.even': '{count} 个成员能容忍的故障数并不多于 {fewer} 个：建议使用奇数个成员。',
+    'attention.even': 'ZooKeeper 有 {count} 个投票成员，容错能力与 {fewer} 个成员时相同。' +
+      '建议使用奇数个成员。',
     'attention.down': '{name}：无可用实例（共 {all} 个）。',
     'attention.down.many': '{count} 个服务无可用实例：',
     'attention.deserted': '{name}：自 {at} 起无可用实例（{why}）。',
     'attention.deserted.many': '{count} 个服务的实例已全部下线：',
     'attention.last': '{name}：仅 1 个可用，最近一小时内曾有 {before} 个。',
     'attention.last.many': '{count} 个服务仅有 1 个可用实例：',
-    'attention.suspects': '{name}：{suspects} 个实例可能已下线。它们的节点同时消失，Roster ' +
-      '暂时保留这些实例。',
+    'attention.suspects': '{name}：{suspects} 个实例可能已下线。它们同时从 ZooKeeper 消失，' +
+      '可能是网络故障，因此 Roster 暂时保留这些实例。',
     'attention.suspects.many': '{count} 个服务有可能已下线的实例：',
     'attention.flapping': '{name} 反复上下线：自 {at} 起下线 {times} 次（{why}）。',
     'attention.flapping.many': '{count} 个实例反复上下线：',
@@ -84,7 +113,7 @@ addMessages({
     'attention.nolocks': '锁服务无响应：{reason}',
     'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。',
     'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。',
-    'attention.wait.many': '另有 {count} 个持有者让他人等待：',
+    'attention.wait.many': '另有 {count} 个持有者占用着他人正在等待的锁：',
     'attention.locks': '{count} 把锁',
     'attention.deadlock': '死锁：{name} 互相等待。',
     'attention.deadlock.many': '{count} 个死锁：',
@@ -95,12 +124,31 @@ addMessages({
     'attention.deletion': '{application}：{key} 的删除',
     'attention.reserve': '{name} 正在使用 {centre} 的备用实例：本地没有可用实例。',
     'attention.reserve.many': '{count} 个服务正在使用备用实例：',
-    'attention.centre': '{name} 的备用实例列表自 {at} 起未更新：保留最后已知的实例。',
+    'attention.centre': '来自数据中心 {name} 的备用实例列表自 {at} 起未更新：保留最后已知的实例。',
     'attention.centre.many': '{count} 个备用实例列表未更新：',
     'attention.import': '导入失败：{name}（{reason}）。保留最后已知的实例。',
     'attention.import.many': '{count} 项导入失败：',
     'attention.source': '{url} 的 {service}',
     'attention.source.all': '{url} 的所有服务',
+    'attention.unreachable': '副本 {replica} 的健康检查无法连接 {instances} 个实例（如 {example}），' +
+      '已由其他副本接管。请检查 {replica} 的路由、防火墙和 DNS。',
+    'attention.limit.total': '{resource}已达上限的 {percent}%（{used}/{max}）。',
+    'attention.limit.share': '调用方 {principal} 占用的{resource}已达其配额的 {percent}%（{used}/{max}）。',
+    'attention.limit.effect': '达到上限后，新的请求将失败。',
+    'attention.limit.setting': '上限取决于 {setting}。',
+    'attention.limit.of.locks': '锁数量',
+    'attention.limit.of.lock-names': '锁名称的总字节数',
+    'attention.limit.of.lock-waiters': '锁 {subject} 的等待者数量',
+    'attention.limit.of.lock-queue': '锁 {subject} 的持有者和等待者数量',
+    'attention.limit.of.lock-sequence': '锁 {subject} 已用的序号数量',
+    'attention.limit.of.open-requests': '事件流和等待中的请求数量（{subject} 的一个副本）',
+    'attention.limit.of.registration-names': 'HTTP 注册实例名称的总字节数',
+    'attention.limit.of.registration-data': 'HTTP 注册实例数据的总字节数',
+    'attention.limit.of.reserve-names': '备用实例名称的总字节数',
+    'attention.limit.of.reserve-data': '备用实例数据的总字节数',
+    'attention.limit.of.instance-names': '本地实例和备用实例名称的总字节数',
+    'attention.limit.of.znode-names': '{subject} 下节点名称的总字节数',
+    'attention.limit.of.zookeeper-connections': '同一地址到 ZooKeeper 的连接数（{subject}）',
     'attention.open': '访问未受保护：{detail} {action}',
   },
 });
@@ -115,17 +163,35 @@ const MAX_SEPARATE_FAILURES = 3;
 /** The server's warnings about unprotected access, in English. Only operators may read them. */
 let accessWarnings = [];
 
+/** The limits of which 80% or more are in use. */
+let nearLimits = [];
+
+/** The replicas whose health checks cannot reach instances. */
+let unreachableChecks = [];
+
+/** Loads the warnings that the console's stream does not carry. */
+export function loadWarnings() {
+  refresh('operator', 'access', (access) => {
+    accessWarnings = access.findings?.filter(({ severity }) => severity === 'warning') ?? [];
+  });
+  refresh('viewer', 'ensemble/limits', (limits) => {
+    // An older server has only the English texts.
+    nearLimits = limits.usage ?? limits.near?.map((text) => ({ text })) ?? [];
+  });
+  refresh('viewer', 'checks', (checks) => {
+    unreachableChecks = checks.unreachable ?? [];
+  });
+}
+
+export { loadWarnings as loadAccessWarnings };
+
 /**
- * Loads the warnings about unprotected access. Keeps the previous warnings if the request fails.
+ * Passes a resource to a function, or an empty object if the user lacks the role. Keeps the
+ * previous warnings if the request fails.
  */
-export async function loadAccessWarnings() {
+async function refresh(role, path, store) {
   try {
-    if (hasRole('operator')) {
-      const access = await callApi('GET', 'access');
-      accessWarnings = access.findings.filter(({ severity }) => severity === 'warning');
-    } else {
-      accessWarnings = [];
-    }
+    store(hasRole(role) ? await callApi('GET', path) : {});
     redraw();
   } catch {
     // The state of the connection is shown elsewhere.
@@ -159,6 +225,8 @@ export function findProblems() {
     ...reserveProblems(),
     ...importProblems(),
     ...lockProblems(),
+    ...limitProblems(),
+    ...checkProblems(),
     ...configurationProblems(),
     ...accessProblems(),
   ];
@@ -215,6 +283,36 @@ function importProblems() {
     };
   });
   return summarize('warn', 'import', items, link('services'));
+}
+
+function limitProblems() {
+  return nearLimits.map((usage) => ({
+    kind: ['limit', usage.limit ?? usage.text, usage.subject, usage.principal].join(' '),
+    tone: 'warn',
+    text: describeLimit(usage),
+  }));
+}
+
+function describeLimit(usage) {
+  const key = 'attention.limit.of.' + usage.limit;
+  const resource = t(key, usage);
+  if (resource === key) {
+    // The server has another version than this console.
+    return usage.text;
+  }
+  const percent = Math.floor((usage.used * 100) / Math.max(1, usage.max));
+  const amountKey = usage.principal ? 'attention.limit.share' : 'attention.limit.total';
+  const amount = t(amountKey, { ...usage, resource, percent });
+  const setting = usage.setting ? t('attention.limit.setting', usage) : '';
+  return amount + t('attention.limit.effect') + setting;
+}
+
+function checkProblems() {
+  return unreachableChecks.map((finding) => ({
+    kind: 'unreachable ' + finding.replica,
+    tone: 'warn',
+    text: t('attention.unreachable', finding),
+  }));
 }
 
 function accessProblems() {

@@ -58,6 +58,11 @@ class LockServiceClient {
 	 * is received in time, or the response is too large
 	 */
 	HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body, @Nullable String authorization) {
+		return call(method, path, body, authorization, this.properties.lockServiceTimeout());
+	}
+
+	private HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body,
+			@Nullable String authorization, Duration timeout) {
 		HttpRequest.Builder request = prepareRequest(path, authorization);
 		if (body != null) {
 			request.header(HttpHeaders.CONTENT_TYPE, "application/json");
@@ -67,7 +72,7 @@ class LockServiceClient {
 			request.method(method, HttpRequest.BodyPublishers.noBody());
 		}
 		long maxBytes = this.properties.lockServiceMaxAnswer().toBytes();
-		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(maxBytes)));
+		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(maxBytes)), timeout);
 	}
 
 	/**
@@ -79,7 +84,14 @@ class LockServiceClient {
 	 * body is not JSON
 	 */
 	JsonNode read(String path, @Nullable String authorization) {
-		HttpResponse<byte[]> response = call("GET", path, null, authorization);
+		return read(path, authorization, this.properties.lockServiceTimeout());
+	}
+
+	/**
+	 * Reads like {@link #read(String, String)}, and also gives up after the given time.
+	 */
+	JsonNode read(String path, @Nullable String authorization, Duration timeout) {
+		HttpResponse<byte[]> response = call("GET", path, null, authorization, timeout);
 		requireOk(response.statusCode());
 		try {
 			return this.json.readTree(response.body());
@@ -120,9 +132,9 @@ class LockServiceClient {
 		return request;
 	}
 
-	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response) {
+	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response, Duration timeout) {
 		try {
-			return response.get(this.properties.lockServiceTimeout().toNanos(), TimeUnit.NANOSECONDS);
+			return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
 			response.cancel(true);
@@ -131,8 +143,7 @@ class LockServiceClient {
 		}
 		catch (TimeoutException ex) {
 			response.cancel(true);
-			throw unreachableException(
-					"The request timed out after %d s.".formatted(this.properties.lockServiceTimeout().toSeconds()));
+			throw unreachableException("The request timed out after %d s.".formatted(timeout.toSeconds()));
 		}
 		catch (ExecutionException ex) {
 			if (NestedExceptionUtils.getRootCause(ex) instanceof BoundedBody.TooLongException tooLong) {

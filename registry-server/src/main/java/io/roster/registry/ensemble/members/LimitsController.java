@@ -1,127 +1,124 @@
 package io.roster.registry.ensemble.members;
 
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
-import io.roster.coordination.Mirror;
-import io.roster.coordination.Node;
-import io.roster.coordination.Snapshot;
-import io.roster.coordination.znode.Znodes;
 import io.roster.ensemble.status.BusiestAddress;
 import io.roster.ensemble.status.EnsembleSettings;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberSettings;
 import io.roster.ensemble.status.MemberStatus;
-import io.roster.registry.shared.reports.ReportNodes;
+import io.roster.http.limit.LimitUsage;
+import io.roster.http.limit.Limits;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.http.HttpHeaders;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * REST controller that reports which ZooKeeper limits are almost reached. There is no
- * other warning sign, because nothing slows down before these limits are hit.
+ * REST controller that reports which limits of ZooKeeper, of this server and of the lock
+ * service are almost reached. There is no other warning sign, because nothing slows down
+ * before these limits are hit.
  */
 @Tag(name = "Ensemble")
 @RestController
+@RequiredArgsConstructor
 class LimitsController {
-
-	private static final int NEAR_PERCENT = 80;
 
 	private final EnsembleMonitor monitor;
 
-	private final List<Mirror> mirrors;
+	private final Limits ownLimits;
 
-	LimitsController(EnsembleMonitor monitor, ReportNodes reports, @Qualifier("rosterDiscoveryMirror") Mirror servers,
-			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
-		this.monitor = monitor;
-		this.mirrors = Stream.concat(Stream.of(servers, reports.mirror(), reports.refusals()), services.stream())
-			.toList();
-	}
+	private final ChildLists childLists;
+
+	private final LockServiceLimits lockService;
 
 	/**
-	 * Checks the mirrored lists of children against {@code jute.maxbuffer}, and queries
-	 * the members for their use of {@code maxClientCnxns}. Returns the limits that are at
-	 * least 80% used, and those that could not be checked.
+	 * Collects the limits of this process, asks the lock service for its limits, and
+	 * queries the members for their use of {@code maxClientCnxns}. Returns the limits
+	 * that are at least 80% used, and those that could not be checked.
 	 */
 	@Operation(summary = "List the limits of ZooKeeper that are near",
 			description = "Checks the lists of instances and reports, and the connections from one address.")
 	@GetMapping("/api/v1/ensemble/limits")
-	LimitsView limits() {
-		LimitsView limits = new LimitsView(new TreeSet<>(), new TreeSet<>());
-		this.mirrors.forEach((mirror) -> checkLists(mirror, limits));
+	LimitsView limits(HttpServletRequest request) {
+		List<LimitUsage> near = new ArrayList<>(this.ownLimits.near());
+		Set<String> unknown = new TreeSet<>();
+		this.childLists.unreadRoots().forEach((root) -> unknown.add("the names in " + root + " (not read)"));
+		checkLockService(request.getHeader(HttpHeaders.AUTHORIZATION), near, unknown);
 		EnsembleStatus status = this.monitor.status();
 		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.TIMEOUT, this.monitor.tls())
 			.members()
 			.iterator();
 		for (MemberStatus member : status.members()) {
-			checkConnections(member, settings.next().value("maxClientCnxns"), limits);
+			checkConnections(member, settings.next().value("maxClientCnxns"), near, unknown);
 		}
-		return limits;
+		near.sort(Comparator.comparingDouble(LimitUsage::fraction).reversed());
+		Set<String> texts = near.stream().map(LimitUsage::text).collect(Collectors.toCollection(LinkedHashSet::new));
+		return new LimitsView(texts, unknown, near);
 	}
 
-	private static void checkLists(Mirror mirror, LimitsView limits) {
-		Integer limit = Znodes.maxResponseBytes(mirror);
-		if (limit == null) {
-			limits.unknown().add("the names in " + mirror.root() + " (not read)");
+	private void checkLockService(@Nullable String authorization, List<LimitUsage> near, Set<String> unknown) {
+		List<LimitUsage> reported = this.lockService.near(authorization).orElse(null);
+		if (reported == null) {
+			unknown.add("the limits of the lock service (it does not answer, or has an older version)");
 			return;
 		}
-		Snapshot tree = mirror.snapshot();
-		List<String> parents = new ArrayList<>(List.of(mirror.root()));
-		for (Node child : tree.children(mirror.root())) {
-			parents.add(child.path());
-		}
-		for (String path : parents) {
-			long bytes = tree.children(path).stream().mapToLong(LimitsController::listedBytes).sum();
-			long percent = bytes * 100 / limit;
-			if (percent >= NEAR_PERCENT) {
-				limits.near().add("The names in %s fill %s%% of jute.maxbuffer.".formatted(path, percent));
+		for (LimitUsage usage : reported) {
+			// If one process runs both services, the lock service reports the same
+			// limits.
+			if (near.stream().noneMatch(usage::measuresSameAs)) {
+				near.add(usage);
 			}
 		}
 	}
 
-	private static long listedBytes(Node node) {
-		return Integer.BYTES + (long) node.name().getBytes(StandardCharsets.UTF_8).length;
-	}
-
-	private void checkConnections(MemberStatus member, @Nullable String setting, LimitsView limits) {
-		String unknown = "connections from one address (a member does not answer '%s')";
+	private void checkConnections(MemberStatus member, @Nullable String setting, List<LimitUsage> near,
+			Set<String> unknown) {
+		String unanswered = "connections from one address (a member does not answer '%s')";
 		Integer totalConnections = member.connections();
 		if (totalConnections == null || setting == null || !setting.matches("\\d{1,10}")) {
-			limits.unknown().add(unknown.formatted("conf"));
+			unknown.add(unanswered.formatted("conf"));
 			return;
 		}
 		long limit = Long.parseLong(setting);
-		boolean totalIsNearLimit = limit > 0 && totalConnections * 100L / limit >= NEAR_PERCENT;
+		boolean totalIsNearLimit = limit > 0 && LimitUsage.reachesWarning(totalConnections, limit);
 		if (!totalIsNearLimit) {
 			return;
 		}
 		BusiestAddress busiest = BusiestAddress.of(member.address(), MemberSurvey.TIMEOUT, this.monitor.tls())
 			.orElse(null);
 		if (busiest == null) {
-			limits.unknown().add(unknown.formatted("stat"));
+			unknown.add(unanswered.formatted("stat"));
 		}
-		else if (busiest.connections() * 100 / limit >= NEAR_PERCENT) {
-			limits.near()
-				.add("%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s.".formatted(busiest.address(),
-						busiest.connections(), limit, member.address()));
+		else if (LimitUsage.reachesWarning(busiest.connections(), limit)) {
+			String text = "%s has %s of %s connections (maxClientCnxns) to ZooKeeper member %s."
+				.formatted(busiest.address(), busiest.connections(), limit, member.address());
+			near.add(new LimitUsage("zookeeper-connections", busiest.address() + " -> " + member.address(), null,
+					busiest.connections(), limit, "maxClientCnxns", text));
 		}
 	}
 
-	@Schema(name = "EnsembleLimits", description = "The limits that need attention, as texts for people.", example = """
-			{"near":["The names in /servers fill 83% of jute.maxbuffer."],"unknown":[]}""")
-	record LimitsView(@Schema(description = "The limits of which 80% or more are used") Set<String> near,
-			@Schema(description = "The limits that could not be checked") Set<String> unknown) {
+	@Schema(name = "EnsembleLimits", description = "The limits that need attention.", example = """
+			{"near":["The names in /servers fill 83% of jute.maxbuffer."],"unknown":[],\
+			"usage":[{"limit":"znode-names","subject":"/servers","used":870400,"max":1048575,\
+			"setting":"jute.maxbuffer","text":"The names in /servers fill 83% of jute.maxbuffer."}]}""")
+	record LimitsView(
+			@Schema(description = "The limits of which 80% or more are used, the fullest first") Set<String> near,
+			@Schema(description = "The limits that could not be checked") Set<String> unknown,
+			@Schema(description = "The limits of near, for programs") List<LimitUsage> usage) {
 	}
 
 }

@@ -1,5 +1,6 @@
 package io.roster.registry.instances.registration;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +13,10 @@ import java.util.function.Supplier;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Reply;
+import io.roster.http.limit.Limit;
+import io.roster.http.limit.LimitSource;
+import io.roster.http.limit.LimitUsage;
+import io.roster.http.limit.Limits;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.instances.registration.RegistrationListener.RowChange;
 import io.roster.registry.instances.registration.RegistrationShare.Size;
@@ -38,7 +43,7 @@ import org.springframework.util.unit.DataSize;
  * thread-safe.
  */
 @Component
-final class RegistrationLimits implements RegistrationListener, AutoCloseable {
+final class RegistrationLimits implements RegistrationListener, LimitSource, AutoCloseable {
 
 	private static final int RETRY_AFTER_SECONDS = 30;
 
@@ -64,6 +69,21 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 */
 	private static final Executor DELAYED_RELEASE = CompletableFuture.delayedExecutor(10, TimeUnit.SECONDS,
 			Runnable::run);
+
+	private static final Limit NAMES = new Limit("registration-names", "bytes for the names of registrations over HTTP",
+			"roster.registrations.max-names");
+
+	private static final Limit DATA = new Limit("registration-data", "bytes for the data of registrations over HTTP",
+			"roster.registrations.max-data");
+
+	private static final Limit COPY_NAMES = new Limit("reserve-names", "bytes for the names of reserve instances",
+			NAMES.setting());
+
+	private static final Limit COPY_DATA = new Limit("reserve-data", "bytes for the data of reserve instances",
+			DATA.setting());
+
+	private static final Limit SHARED_NAMES = new Limit("instance-names",
+			"bytes for the names of local and reserve instances together", null);
 
 	private final RegistrationTable table;
 
@@ -141,6 +161,26 @@ final class RegistrationLimits implements RegistrationListener, AutoCloseable {
 	 */
 	synchronized boolean isCrowded() {
 		return longestListBytes() > this.withdrawalThreshold;
+	}
+
+	@Override
+	public synchronized List<LimitUsage> limitUsage() {
+		long maxNames = this.properties.maxNames().toBytes();
+		long maxData = this.properties.maxData().toBytes();
+		List<LimitUsage> usage = new ArrayList<>();
+		usage.add(NAMES.usage(null, null, this.localUsage.names(), maxNames));
+		usage.add(DATA.usage(null, null, this.localUsage.data(), maxData));
+		int percent = this.properties.maxPercentPerPrincipal();
+		this.usageByPrincipal.forEach((principal, size) -> {
+			usage.add(NAMES.usage(null, principal, size.names(), maxNames * percent / 100));
+			usage.add(DATA.usage(null, principal, size.data(), maxData * percent / 100));
+		});
+		if (this.copyUsage.names() > 0) {
+			usage.add(COPY_NAMES.usage(null, null, this.copyUsage.names(), maxNames));
+			usage.add(COPY_DATA.usage(null, null, this.copyUsage.data(), maxData));
+			usage.add(SHARED_NAMES.usage(null, null, longestListBytes(), this.withdrawalThreshold - MARGIN));
+		}
+		return usage;
 	}
 
 	private long longestListBytes() {

@@ -68,6 +68,9 @@ class ConsoleLocksTests {
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
+	/** The answer to a request for the limits. An older lock service lists its locks. */
+	private volatile String usage = SOME;
+
 	@SuppressWarnings("NullAway.Init")
 	private HttpServer lockService;
 
@@ -86,7 +89,7 @@ class ConsoleLocksTests {
 		this.lockService.setExecutor(this.threads);
 		this.lockService.createContext("/api/v1/stream", this::stream);
 		this.lockService.createContext("/api/v1/locks",
-				(call) -> answer(call, call.getRequestURI().getQuery().contains("limit=") ? SOME : TOO_LONG));
+				(call) -> answer(call, locksFor(call.getRequestURI().getQuery())));
 		this.lockService.createContext("/api/v1/audit", (call) -> answer(call, "{\"records\":[],\"more\":false}"));
 		this.lockService.createContext("/api/v1/deadlocks", (call) -> answer(call, TOO_LONG));
 		this.lockService.start();
@@ -142,6 +145,24 @@ class ConsoleLocksTests {
 		finally {
 			this.open.decrementAndGet();
 		}
+	}
+
+	private String locksFor(String query) {
+		if (query.startsWith("usage")) {
+			return this.usage;
+		}
+		return query.contains("limit=") ? SOME : TOO_LONG;
+	}
+
+	@Test
+	void theLimitsOfTheLockServiceAreListedOrUnknown() throws Exception {
+		String limits = "/api/v1/ensemble/limits";
+		assertThat(this.api.json(limits).get("unknown").toString()).contains("the limits of the lock service");
+		this.usage = """
+				{"usage":[{"limit":"locks","principal":"jobs","used":12,"max":15,"text":"12 of 15","newer":1}]}""";
+		assertThat(this.api.json(limits).get("near").toString()).isEqualTo("[\"12 of 15\"]");
+		assertThat(this.api.json(limits).at("/usage/0/principal").asString()).isEqualTo("jobs");
+		assertThat(this.api.json(limits).get("unknown").toString()).doesNotContain("lock service");
 	}
 
 	@Test

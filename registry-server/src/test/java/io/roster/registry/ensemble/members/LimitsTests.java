@@ -54,12 +54,14 @@ class LimitsTests {
 	void eachLimitIsNamedFrom80PercentOnOrIsUnknown(@TempDir Path folder) throws Exception {
 		AutoCloseable member = startMember(folder, "srvr,conf");
 		Coordination client = connect();
-		ConfigurableApplicationContext server = new SpringApplicationBuilder(RegistryServerApplication.class)
-			.run("--server.port=0", "--spring.cloud.zookeeper.connect-string=" + this.address);
+		ConfigurableApplicationContext server = new SpringApplicationBuilder(RegistryServerApplication.class).run(
+				"--server.port=0", "--roster.console.lock-service=",
+				"--spring.cloud.zookeeper.connect-string=" + this.address);
 		this.started.push(server);
 		ApiClient api = new ApiClient(server.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
 		await().atMost(BOUND)
-			.untilAsserted(() -> assertThat(api.get(LIMITS).body()).isEqualTo("{\"near\":[],\"unknown\":[]}"));
+			.untilAsserted(
+					() -> assertThat(api.get(LIMITS).body()).isEqualTo("{\"near\":[],\"unknown\":[],\"usage\":[]}"));
 
 		fill(client, "/roster/reports/0", 79);
 		for (String path : List.of("/servers", "/services/bikes", "/roster/refusals", "/roster/reports/a")) {

@@ -12,6 +12,7 @@ import io.roster.coordination.znode.Reply;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.http.limit.LimitUsage;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
 import org.junit.jupiter.api.AfterAll;
@@ -59,6 +60,7 @@ class RegistrationLimitsTests {
 			}
 			// 610 bytes and 4 for the length.
 			assertThat(registered).hasSize(16);
+			awaitWarnings(replica, "9824 of 10240 bytes for the names of registrations over HTTP are in use (95%).");
 			assertThat(refused.getStatusCode().value()).isEqualTo(429);
 			assertThat(refused.getBody().getDetail()).contains("names", "10240", "roster.registrations.max-names");
 			assertThat(replica.coordination.client().getChildren().forPath("/servers")).hasSize(16);
@@ -109,6 +111,18 @@ class RegistrationLimitsTests {
 			await().atMost(BOUND)
 				.ignoreExceptions()
 				.until(() -> replica.registrations.register(first, said("", 40_000), BILLING).get() == null);
+		}
+	}
+
+	@Test
+	void aPrincipalIsNamedBeforeItsShareIsFull() throws Exception {
+		try (Replica replica = replica("/near", Replica.limits(MUCH, DataSize.ofKilobytes(200)))) {
+			assertThat(replica.registrations.register(key("one"), said("", 40_000), BILLING)).succeedsWithin(BOUND);
+			awaitWarnings(replica);
+			assertThat(replica.registrations.register(key("two"), said("", 25_000), BILLING)).succeedsWithin(BOUND);
+			awaitWarnings(replica, "The principal 'billing' uses");
+			assertThat(replica.registrations.deregister(key("two"), BILLING)).succeedsWithin(BOUND);
+			awaitWarnings(replica);
 		}
 	}
 
@@ -206,6 +220,12 @@ class RegistrationLimitsTests {
 
 	private static Replica replica(String chroot, RegistrationProperties limits) throws Exception {
 		return new Replica(ensemble.connectString() + chroot, System::nanoTime, limits);
+	}
+
+	private static void awaitWarnings(Replica replica, String... beginnings) {
+		await().atMost(BOUND)
+			.untilAsserted(() -> assertThat(replica.limits.limitUsage()).filteredOn(LimitUsage::reachesWarning)
+				.zipSatisfy(List.of(beginnings), (usage, text) -> assertThat(usage.text()).startsWith(text)));
 	}
 
 	private static void assertRefused(CompletableFuture<?> call, String... words) {

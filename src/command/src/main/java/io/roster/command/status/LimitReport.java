@@ -8,7 +8,8 @@ import io.roster.command.services.CallOverview;
 import io.roster.command.terminal.Failure;
 
 /**
- * The part of {@code roster status} that covers ZooKeeper's limits.
+ * The part of {@code roster status} that covers the limits that fill up and then refuse
+ * work.
  *
  * @param warnings a message for each limit that is nearly reached
  * @param unknown descriptions of what could not be checked

@@ -1,5 +1,7 @@
 package io.roster.http.stream;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -7,6 +9,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 
+import io.roster.http.limit.Limit;
+import io.roster.http.limit.LimitUsage;
+import io.roster.http.limit.Limits;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.problem.ProblemType;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +43,8 @@ public final class OpenRequestLimit {
 
 	private final int max;
 
+	private final String perPrincipalSetting;
+
 	private final ProblemType principalLimitProblem;
 
 	private final ProblemType totalLimitProblem;
@@ -56,14 +63,16 @@ public final class OpenRequestLimit {
 	 * Creates a limit with no open requests.
 	 * @param maxPerPrincipal the maximum number of open requests for one principal
 	 * @param max the maximum total number of open requests
+	 * @param perPrincipalSetting the name of the setting for {@code maxPerPrincipal}
 	 * @param principalLimitProblem the problem to report when a principal exceeds its
 	 * limit
 	 * @param totalLimitProblem the problem to report when the total limit is exceeded
 	 */
-	public OpenRequestLimit(int maxPerPrincipal, int max, ProblemType principalLimitProblem,
+	public OpenRequestLimit(int maxPerPrincipal, int max, String perPrincipalSetting, ProblemType principalLimitProblem,
 			ProblemType totalLimitProblem) {
 		this.maxPerPrincipal = maxPerPrincipal;
 		this.max = max;
+		this.perPrincipalSetting = perPrincipalSetting;
 		this.principalLimitProblem = principalLimitProblem;
 		this.totalLimitProblem = totalLimitProblem;
 	}
@@ -97,7 +106,7 @@ public final class OpenRequestLimit {
 	 */
 	public OpenRequestLimit dividedBy(int divisor) {
 		return new OpenRequestLimit(Math.max(1, this.maxPerPrincipal / divisor), Math.max(1, this.max / divisor),
-				this.principalLimitProblem, this.totalLimitProblem);
+				this.perPrincipalSetting, this.principalLimitProblem, this.totalLimitProblem);
 	}
 
 	/**
@@ -105,6 +114,21 @@ public final class OpenRequestLimit {
 	 */
 	int max() {
 		return this.max;
+	}
+
+	/**
+	 * Returns the usage of the total limit, and of each principal's share.
+	 * @param server the name of this application
+	 */
+	List<LimitUsage> usage(String server) {
+		String resource = "streams and waiting calls at one replica of %s";
+		Limit total = new Limit("open-requests", resource, "roster.stream.max-open");
+		Limit share = new Limit(total.name(), resource, this.perPrincipalSetting);
+		List<LimitUsage> usage = new ArrayList<>();
+		usage.add(total.usage(server, null, this.openCount.get(), this.max));
+		this.openByPrincipal
+			.forEach((principal, open) -> usage.add(share.usage(server, principal, open, this.maxPerPrincipal)));
+		return usage;
 	}
 
 	/**

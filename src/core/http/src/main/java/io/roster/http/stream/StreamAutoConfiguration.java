@@ -1,5 +1,10 @@
 package io.roster.http.stream;
 
+import java.util.List;
+
+import io.micrometer.core.instrument.MeterRegistry;
+import io.roster.http.limit.LimitSource;
+import io.roster.http.limit.Limits;
 import tools.jackson.core.util.JsonRecyclerPools;
 
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -12,7 +17,9 @@ import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.boot.web.servlet.FilterRegistrationBean;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 import org.springframework.security.config.annotation.web.builders.HttpSecurity;
 
 /**
@@ -37,6 +44,21 @@ public final class StreamAutoConfiguration {
 	@ConditionalOnMissingBean
 	OpenRequestLimit openRequestLimit(StreamProperties properties, ServerProperties server) {
 		return properties.toLimit(server);
+	}
+
+	@Bean
+	LimitSource openRequestUsage(OpenRequestLimit limit, Environment environment) {
+		String server = environment.getProperty("spring.application.name", "the server");
+		return () -> limit.usage(server);
+	}
+
+	/**
+	 * Creates the collector of all limits at the start, because it publishes a gauge.
+	 */
+	@Bean
+	@Lazy(false)
+	Limits limits(List<LimitSource> sources, MeterRegistry meters) {
+		return new Limits(sources, meters);
 	}
 
 	/**

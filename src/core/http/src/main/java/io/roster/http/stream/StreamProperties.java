@@ -61,8 +61,8 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 		if (maxPerPrincipal == 0) {
 			maxPerPrincipal = Math.max(1, max / 2);
 		}
-		return new OpenRequestLimit(maxPerPrincipal, max, StreamProblem.TOO_MANY_WAITS,
-				StreamProblem.TOO_MANY_WAITS_IN_ALL);
+		return new OpenRequestLimit(maxPerPrincipal, max, "roster.stream.max-open-per-principal",
+				StreamProblem.TOO_MANY_WAITS, StreamProblem.TOO_MANY_WAITS_IN_ALL);
 	}
 
 }

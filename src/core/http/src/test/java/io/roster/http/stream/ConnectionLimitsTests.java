@@ -286,7 +286,8 @@ class ConnectionLimitsTests {
 		@Bean
 		@ConditionalOnProperty("test.refusal")
 		OpenRequestLimit oneStream() {
-			return new OpenRequestLimit(1, 1, StreamProblem.TOO_MANY_WAITS, StreamProblem.TOO_MANY_WAITS);
+			return new OpenRequestLimit(1, 1, "roster.stream.max-open-per-principal", StreamProblem.TOO_MANY_WAITS,
+					StreamProblem.TOO_MANY_WAITS);
 		}
 
 	}

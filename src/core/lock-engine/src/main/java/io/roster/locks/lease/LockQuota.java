@@ -1,12 +1,19 @@
 package io.roster.locks.lease;
 
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.ToLongFunction;
 
 import io.roster.locks.AcquireResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
+import io.roster.locks.lease.QuotaUsage.Resource;
 import io.roster.locks.queue.LockNamesSize;
 import io.roster.locks.queue.LockQueue;
+import io.roster.locks.queue.Numbering;
 import io.roster.locks.queue.Queues;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * all locks, and the names of the nodes in each lock. A list that does not fit into one
  * ZooKeeper response closes the connection on every attempt.
  * <p>
- * Confined to the serial executor.
+ * Confined to the serial executor, except for {@link #usage}.
  */
 public final class LockQuota {
 
@@ -33,6 +40,10 @@ public final class LockQuota {
 	 * four-byte prefix.
 	 */
 	private static final int BYTES_PER_NODE = 64;
+
+	private static final int MAX_NODES = MAX_BYTES / BYTES_PER_NODE;
+
+	private static final int MAX_BYTES_PER_PRINCIPAL = MAX_BYTES / 4 * 3;
 
 	private final int maxLocks;
 
@@ -89,13 +100,13 @@ public final class LockQuota {
 		PendingCreates inFlight = this.pendingCreates.get(lock);
 		int nodeCount = 0;
 		if (queue != null) {
-			nodeCount += queue.line().size() + queue.released().size();
+			nodeCount += countNodes(queue);
 		}
 		if (inFlight != null) {
 			nodeCount += inFlight.count;
 		}
-		if (nodeCount >= MAX_BYTES / BYTES_PER_NODE) {
-			return new AcquireResult.QueueFull(MAX_BYTES / BYTES_PER_NODE);
+		if (nodeCount >= MAX_NODES) {
+			return new AcquireResult.QueueFull(MAX_NODES);
 		}
 		if (isUsed || inFlight != null) {
 			return null;
@@ -109,8 +120,44 @@ public final class LockQuota {
 		if (principal != null) {
 			own = queues.share(principal).plus(pendingLocksOf(principal));
 		}
-		boolean isOverShare = own.count() >= this.maxLocksPerPrincipal || own.plus(lock).bytes() > MAX_BYTES / 4 * 3;
+		boolean isOverShare = own.count() >= this.maxLocksPerPrincipal
+				|| own.plus(lock).bytes() > MAX_BYTES_PER_PRINCIPAL;
 		return isOverShare ? new AcquireResult.TooManyOwnLocks(own.count()) : null;
+	}
+
+	private static int countNodes(LockQueue queue) {
+		return queue.line().size() + queue.released().size();
+	}
+
+	/**
+	 * Returns the usage of each limit that {@link #checkLimits} enforces, without the
+	 * creates in flight. Of a limit that each lock has, only the fullest lock is
+	 * returned. Thread-safe.
+	 * @param queues the queues
+	 * @return the usages
+	 */
+	public List<QuotaUsage> usage(Queues queues) {
+		List<QuotaUsage> usage = new ArrayList<>();
+		usage.add(new QuotaUsage(Resource.LOCKS, null, null, queues.used(), this.maxLocks));
+		usage.add(new QuotaUsage(Resource.NAME_BYTES, null, null, queues.listed().bytes(), MAX_BYTES));
+		queues.shares().forEach((principal, share) -> {
+			usage.add(new QuotaUsage(Resource.LOCKS, null, principal, share.count(), this.maxLocksPerPrincipal));
+			usage.add(new QuotaUsage(Resource.NAME_BYTES, null, principal, share.bytes(), MAX_BYTES_PER_PRINCIPAL));
+		});
+		fullestLock(queues, Resource.WAITERS, LockQueue::waiters, this.maxWaiters).ifPresent(usage::add);
+		fullestLock(queues, Resource.NODES, LockQuota::countNodes, MAX_NODES).ifPresent(usage::add);
+		fullestLock(queues, Resource.SEQUENCE_NUMBERS, (queue) -> queue.numbering().used(), Numbering.MAX_USED)
+			.ifPresent(usage::add);
+		return usage;
+	}
+
+	private static Optional<QuotaUsage> fullestLock(Queues queues, Resource resource, ToLongFunction<LockQueue> used,
+			long max) {
+		return queues.locks()
+			.values()
+			.stream()
+			.max(Comparator.comparingLong(used))
+			.map((queue) -> new QuotaUsage(resource, queue.lock(), null, used.applyAsLong(queue), max));
 	}
 
 	private LockNamesSize pendingLocksOf(String principal) {

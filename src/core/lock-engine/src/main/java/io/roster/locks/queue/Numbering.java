@@ -29,6 +29,11 @@ public record Numbering(@Nullable Long next, boolean isComplete, long used) {
 	private static final long RESERVE = 10_000_000;
 
 	/**
+	 * The count of used numbers from which a lock accepts no new lease.
+	 */
+	public static final long MAX_USED = LAST - RESERVE;
+
+	/**
 	 * The state of a queue whose nodes have all been listed, but whose next number is
 	 * unknown.
 	 */
@@ -76,7 +81,7 @@ public record Numbering(@Nullable Long next, boolean isComplete, long used) {
 	 * queue then drains, which allows a reset of the counter.
 	 */
 	public boolean isExhausted() {
-		return this.used >= LAST - RESERVE;
+		return this.used >= MAX_USED;
 	}
 
 }

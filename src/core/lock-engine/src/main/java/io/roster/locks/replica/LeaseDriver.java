@@ -57,7 +57,7 @@ final class LeaseDriver {
 
 	private final Protocol protocol;
 
-	private final LockQuota quota;
+	final LockQuota quota;
 
 	private final StoreReplyHandler replyHandler;
 

@@ -2,6 +2,7 @@ package io.roster.locks.replica;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -39,6 +40,7 @@ import io.roster.locks.audit.AuditRecords;
 import io.roster.locks.audit.AuditTrail;
 import io.roster.locks.lease.LeaseProtocol;
 import io.roster.locks.lease.PendingRequest;
+import io.roster.locks.lease.QuotaUsage;
 import io.roster.locks.queue.FencingTokenCalculator;
 import io.roster.locks.queue.LockConfig;
 import io.roster.locks.queue.NodeKey;
@@ -455,6 +457,15 @@ public final class ZooKeeperLocks implements Locks {
 	 */
 	public LockCounts counts() {
 		return this.replica.queues().counts();
+	}
+
+	/**
+	 * Returns how much of each limit the queues that this replica knows use. Does not
+	 * read from ZooKeeper.
+	 * @return the usages
+	 */
+	public List<QuotaUsage> quotaUsage() {
+		return this.replica.driver.quota.usage(this.replica.queues());
 	}
 
 	/**

@@ -95,7 +95,8 @@ class AlertsIT {
 				"spring.cloud.zookeeper.connect-string=" + westEnsemble.connectString()));
 		this.registry = launch("registry-server", "roster.imports[0].url=" + west.uri(""),
 				"roster.imports[0].services=*", "roster.imports[0].reserve=west");
-		this.locks = launch("lock-service", "spring.ssl.bundle.pem.ensemble.reload-on-update=true",
+		this.locks = launch("lock-service", "roster.locks.max-waiters=20",
+				"spring.ssl.bundle.pem.ensemble.reload-on-update=true",
 				"spring.ssl.bundle.pem.ensemble.truststore.certificate=file:" + writeCertificate(90));
 		this.consumer = launch("demo-consumer");
 		List.of(west, this.registry, this.locks, this.consumer).forEach(RunningApplication::awaitReady);
@@ -174,6 +175,28 @@ class AlertsIT {
 		Scrape during = awaitMetric("roster_locks_deadlocks", (deadlocks) -> deadlocks > 0);
 		waiting.forEach(Http::delete);
 		Situation.once(this.healthy, during).assertFires("RosterDeadlock", ofMinutes(1));
+	}
+
+	@Test
+	void aLockHas80PercentOfItsWaiters() throws Exception {
+		List<URI> leases = new ArrayList<>();
+		for (int i = 0; i <= 15; i++) {
+			leases.add(acquire("crowded", "owner-" + i, "1h"));
+		}
+		Scrape below = awaitFullestLimit(0.75);
+		leases.add(acquire("crowded", "owner-16", "1h"));
+		Scrape during = awaitFullestLimit(0.8);
+		Collections.reverse(leases);
+		leases.forEach(Http::delete);
+		Situation.once(this.healthy, below).assertSilent("RosterLimitNear");
+		Situation.once(this.healthy, during).assertFires("RosterLimitNear", ofMinutes(2));
+	}
+
+	private Scrape awaitFullestLimit(double fraction) {
+		return AWAIT.until(this::scrape, (scrape) -> scrape.samples()
+			.entrySet()
+			.stream()
+			.anyMatch((sample) -> sample.getKey().startsWith("roster_limits_usage") && sample.getValue() == fraction));
 	}
 
 	@Test

@@ -51,6 +51,22 @@ class MemberAlertsIT {
 	}
 
 	@Test
+	void theNamesOfZooKeeper310AreAccepted() throws Exception {
+		Scrape before = Scrape.ofPod("zookeeper", 0, """
+				looking_count_total 1.0
+				jvm_memory_used_bytes{area="heap"} 1.0E8
+				jvm_memory_max_bytes{area="heap"} 5.0E8
+				""");
+		Scrape during = before.and(Scrape.ofPod("zookeeper", 0, """
+				looking_count_total 5.0
+				jvm_memory_used_bytes{area="heap"} 4.7E8
+				"""));
+		Situation.once(before, before).assertSilent("RosterElections|RosterMemberHeap");
+		Situation.once(before, during).assertFires("RosterElections", ofMinutes(1));
+		Situation.once(before, during).assertFires("RosterMemberHeap", ofMinutes(15));
+	}
+
+	@Test
 	void aVolumeIsNearlyFull() throws Exception {
 		Situation.once(healthy(), volume("data-zookeeper-0", 10)).assertFires("RosterVolumeFull", ofMinutes(5));
 		Situation.once(healthy(), volume("data-postgres-0", 10)).assertSilent("RosterVolumeFull");

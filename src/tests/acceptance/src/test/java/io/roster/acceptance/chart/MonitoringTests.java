@@ -36,6 +36,10 @@ class MonitoringTests {
 	private static final Set<String> MEMBERS = Set.of("looking_count", "fsynctime", "jvm_memory_bytes_used",
 			"jvm_memory_bytes_max", "outstanding_requests", "znode_count", "num_alive_connections");
 
+	/** The names of the same metrics in ZooKeeper 3.10, with Prometheus' client 1.x. */
+	private static final Set<String> RENAMED = Set.of("looking_count_total", "jvm_memory_used_bytes",
+			"jvm_memory_max_bytes");
+
 	/** Prometheus' own, the kubelet's, and Spring Boot's. */
 	private static final Set<String> OTHERS = Set.of("up", "kubelet_volume_stats_available_bytes",
 			"kubelet_volume_stats_capacity_bytes", "http_server_requests_seconds_count", "ssl_chain_expiry_seconds");
@@ -57,6 +61,12 @@ class MonitoringTests {
 			assertThat(map(rule, "annotations")).containsKeys("summary", "description");
 		});
 		assertThat(rules()).extracting((rule) -> text(rule, "alert")).doesNotHaveDuplicates();
+	}
+
+	@Test
+	void everyAlertNamesItsNamespaceAndRelease() {
+		assertThat(rules()).allSatisfy((rule) -> assertThat(map(rule, "labels")).containsEntry("namespace", "team")
+			.containsEntry("release", "roster"));
 	}
 
 	@Test
@@ -89,7 +99,7 @@ class MonitoringTests {
 			.collect(Collectors.toSet());
 		assertThat(metrics).contains("roster_discovery_snapshot_stale", "roster_locks_wait_seconds_bucket", "up");
 		assertThat(metrics).filteredOn((metric) -> !metric.startsWith("roster_"))
-			.allMatch((metric) -> MEMBERS.contains(metric) || OTHERS.contains(metric));
+			.allMatch((metric) -> MEMBERS.contains(metric) || RENAMED.contains(metric) || OTHERS.contains(metric));
 	}
 
 	@Test
