@@ -133,7 +133,7 @@ addMessages({
     'attention.unreachable': '副本 {replica} 的健康检查无法连接 {instances} 个实例（如 {example}），' +
       '已由其他副本接管。请检查 {replica} 的路由、防火墙和 DNS。',
     'attention.limit.total': '{resource}已达上限的 {percent}%（{used}/{max}）。',
-    'attention.limit.share': '调用方 {principal} 占用的{resource}已达其配额的 {percent}%（{used}/{max}）。',
+    'attention.limit.share': '账号 {principal} 占用的{resource}已达其配额的 {percent}%（{used}/{max}）。',
     'attention.limit.effect': '达到上限后，新的请求将失败。',
     'attention.limit.setting': '上限取决于 {setting}。',
     'attention.limit.of.locks': '锁数量',

@@ -24,7 +24,7 @@ record LimitReport(List<String> warnings, List<String> unknown) {
 		try {
 			JsonObject limits = api.read("/ensemble/limits").requireFound(CallOverview.OLD_SERVER).requireSuccess();
 			return new LimitReport(
-					limits.getArray("near").stream().map((text) -> text + " See 'Run many applications'.").toList(),
+					limits.getArray("near").stream().map((text) -> text + " See 'Capacity' in the manual.").toList(),
 					limits.getArray("unknown").stream().map(String::valueOf).toList());
 		}
 		catch (Failure ex) {
