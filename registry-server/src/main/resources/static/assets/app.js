@@ -14,6 +14,7 @@ import { subscribe } from './live.js';
 import * as model from './model.js';
 import * as overview from './overview/overview.js';
 import * as services from './services/services.js';
+import * as hosts from './services/hosts.js';
 import * as locks from './locks/locks.js';
 import * as config from './config/config.js';
 import * as ensemble from './ensemble/ensemble.js';
@@ -38,6 +39,7 @@ addMessages({
       'can be changed.',
     'view.overview': 'Overview',
     'view.services': 'Services',
+    'view.hosts': 'Host',
     'view.locks': 'Locks',
     'view.ensemble': 'Ensemble',
     'view.tree': 'Tree',
@@ -60,6 +62,7 @@ addMessages({
     'live.outage': 'ZooKeeper 无响应。页面显示最后已知的状态，目前无法进行任何更改。',
     'view.overview': '总览',
     'view.services': '服务',
+    'view.hosts': '主机',
     'view.locks': '锁',
     'view.ensemble': '集群',
     'view.tree': '节点树',
@@ -73,7 +76,9 @@ addMessages({
 // - enter(route) is called on each navigation to or within the view.
 // - leave() is called when the user leaves the view or is signed out.
 // - paged is true if each path is a separate page, which opens scrolled to the top.
-const views = { overview, services, locks, config, ensemble, tree, audit };
+// - section names the view that the navigation marks instead, if this view has no entry there.
+// - title(route) returns the subject of the page. The default is the last part of the path.
+const views = { overview, services, hosts, locks, config, ensemble, tree, audit };
 
 const THEME_KEY = 'roster.theme';
 const REDRAW_INTERVAL_MS = 1_000;
@@ -82,10 +87,12 @@ let closeStream = null;
 let currentView = null;
 
 function renderNavigation() {
+  const sections = Object.keys(views).filter((view) => !views[view].section);
+  const current = currentView?.section ?? state.route.view;
   return html`<nav aria-label=${t('app.views')}>
-    ${Object.keys(views).map(
+    ${sections.map(
       (view) =>
-        html` <a href=${link(view)} aria-current=${state.route.view === view ? 'page' : nothing}
+        html` <a href=${link(view)} aria-current=${current === view ? 'page' : nothing}
           >${t('view.' + view)}</a
         >`,
     )}
@@ -173,7 +180,8 @@ function renderPage() {
     return html`${renderSignInForm()}`;
   }
   const view = views[state.route.view];
-  const titleParts = state.route.parts.slice(-1);
+  const subject = view?.title?.(state.route) ?? state.route.parts.at(-1);
+  const titleParts = subject ? [subject] : [];
   if (view) {
     titleParts.push(t('view.' + state.route.view));
   }

@@ -11,9 +11,9 @@ addMessages({
     'dialog.cancel': 'Cancel',
     'dialog.reason': 'Reason (optional)',
     'dialog.needed': 'Reason (required), for the audit trail',
-    'dialog.refused': 'The server refused',
-    'dialog.failed': 'The server did not answer. The change may have been made: look before you ' +
-      'repeat it.',
+    'dialog.refused': 'The server refused the request',
+    'dialog.failed': 'The server did not answer. The change may have been made. Check that ' +
+      'before you try again.',
   },
   zh: {
     'dialog.cancel': '取消',
@@ -38,6 +38,7 @@ let currentQuestion = null;
  * @param question.confirm the label of the confirmation button
  * @param question.danger whether the action is destructive
  * @param question.action receives the values of the named fields, and returns a promise
+ * @param question.canConfirm a function that returns false while there is nothing to confirm
  * @param question.wait the timeout in milliseconds, if the default is too short
  */
 export function openDialog(question) {
@@ -148,6 +149,7 @@ export function renderDialog() {
   }
   const { title, text, content, confirm, danger, busy, error } = currentQuestion;
   const fields = typeof content === 'function' ? content() : (content ?? nothing);
+  const disabled = busy || currentQuestion.canConfirm?.() === false;
   return html`<dialog class="ask" aria-labelledby="ask-title" @cancel=${onCancel}>
     <form @submit=${submit}>
       <h2 id="ask-title">${title}</h2>
@@ -156,7 +158,7 @@ export function renderDialog() {
         <button type="button" class="quiet" ?disabled=${busy} @click=${close}>
           ${t('dialog.cancel')}
         </button>
-        <button class=${danger ? 'danger' : ''} ?disabled=${busy}>${confirm}</button>
+        <button class=${danger ? 'danger' : ''} ?disabled=${disabled}>${confirm}</button>
       </div>
     </form>
   </dialog>`;

@@ -308,18 +308,8 @@ function instancesOf(service) {
  * listed even while it has no instance.
  */
 export function endpointsOf(service) {
-  const flappingPlaces = new Set(flappingEndpoints(service).map(({ place }) => place));
-  const listed = instancesOf(service).map((instance) => {
-    const place = endpointOf(instance);
-    const state = endpointState(flappingPlaces, instance, place);
-    return {
-      place,
-      instance,
-      registered: !instance.suspect,
-      state,
-      up: state === 'UP' && instance.address !== null,
-    };
-  });
+  const flappingPlaces = flappingPlacesOf(service);
+  const listed = instancesOf(service).map((instance) => toEndpoint(instance, flappingPlaces));
   listed.forEach(({ place }) => flappingPlaces.delete(place));
   const absent = [...flappingPlaces].map((place) => ({
     ...departures.get(service + ' ' + place),
@@ -329,6 +319,23 @@ export function endpointsOf(service) {
     up: false,
   }));
   return [...listed, ...absent];
+}
+
+/** Returns the endpoint of one instance, in the format of endpointsOf(). */
+export function toEndpoint(instance, flappingPlaces = flappingPlacesOf(instance.name)) {
+  const place = endpointOf(instance);
+  const state = endpointState(flappingPlaces, instance, place);
+  return {
+    place,
+    instance,
+    registered: !instance.suspect,
+    state,
+    up: state === 'UP' && instance.address !== null,
+  };
+}
+
+function flappingPlacesOf(service) {
+  return new Set(flappingEndpoints(service).map(({ place }) => place));
 }
 
 function endpointState(flappingPlaces, instance, place) {
@@ -465,6 +472,12 @@ export function instanceCountsByMinute(service) {
 export function endpointOf({ address, port, instance, id }) {
   return address ? address + ':' + port : (instance ?? id);
 }
+
+/** Returns the name of a lock as applications write it. The API reports each slash as %2F. */
+export const displayLockName = (name) => name.replaceAll('%2F', '/');
+
+/** Returns the name of a lock as the API reports it. */
+export const storedLockName = (name) => name.replaceAll('/', '%2F');
 
 /**
  * Returns the locks that remain blocked after a deadlock was broken: {lock, holder, since}. Such a

@@ -31,6 +31,12 @@ export function replaceRoute(view, parts, query) {
   location.replace(link(view, parts, query));
 }
 
+/** Returns a copy of the query with the parameter set, or removed if the value is empty. */
+export function withParameter(query, name, value) {
+  const { [name]: _, ...others } = query;
+  return value ? { ...others, [name]: value } : others;
+}
+
 /** Decodes a URL segment. Returns a malformed segment unchanged. */
 function decode(part) {
   try {

@@ -24,15 +24,15 @@ addMessages({
       'tab.',
     'session.wrong': 'The server does not accept these credentials.',
     'session.at': 'Sign in with {issuer}',
-    'session.or': 'Or with a key:',
+    'session.or': 'Or sign in with an API key or a token:',
     'session.ended': 'You are signed out. Sign in again.',
     'session.failed': 'You could not sign in. {reason}',
     'session.wait': 'Signing in …',
     'session.lost': 'You are signed out. {reason}',
-    'session.unconfirmed': 'This tab has forgotten your session, but the server did not confirm ' +
-      'the sign-out. A copy of the session may still work.',
-    'session.character': 'Character {place} is {code}. No key and no token contains it: copy the ' +
-      'key again.',
+    'session.unconfirmed': 'You are signed out in this tab, but the server did not confirm it. ' +
+      'If somebody has copied your session token, it may still work.',
+    'session.character': 'Character {place} is {code}. Keys and tokens never contain this ' +
+      'character. Copy the key again.',
     'session.unreachable': 'The server does not answer. The page tries again every 2 s.',
     'role.viewer': 'viewer',
     'role.client': 'client',
@@ -45,12 +45,13 @@ addMessages({
     'session.out': '退出登录',
     'session.why': '此服务器需要凭据。凭据只保存在当前标签页，关闭后即清除。',
     'session.at': '使用 {issuer} 登录',
-    'session.or': '或使用密钥：',
+    'session.or': '或使用 API 密钥或令牌登录：',
     'session.ended': '已退出登录，请重新登录。',
     'session.failed': '登录失败。{reason}',
     'session.wait': '正在登录…',
     'session.lost': '已退出登录。{reason}',
-    'session.unconfirmed': '此标签页已清除会话，但服务器未确认退出。会话的副本可能仍然有效。',
+    'session.unconfirmed': '此标签页已退出登录，但服务器未确认。如果有人复制了您的会话令牌，' +
+      '它可能仍然有效。',
     'session.wrong': '服务器不接受这些凭据。',
     'session.character': '第 {place} 个字符是 {code}，密钥或令牌中不会有这个字符。请重新复制。',
     'session.unreachable': '服务器无响应，每 2 秒重试一次。',

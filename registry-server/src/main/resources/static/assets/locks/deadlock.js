@@ -5,7 +5,7 @@ import { html, nothing, svg } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { link } from '../router.js';
-import { liveData, locksBlockedAfterDeadlock } from '../model.js';
+import { displayLockName, liveData, locksBlockedAfterDeadlock } from '../model.js';
 import { hasRole } from '../session.js';
 import { renderEndButton, removeFromQueue } from './queue.js';
 import './messages.js';
@@ -40,7 +40,7 @@ function renderWaitArrows({ owner, lock, for: others }, owners) {
           d="M ${x1} ${y1} Q ${controlX} ${controlY} ${endX} ${endY}"
           marker-end="url(#dead-end)"
         ></path
-        ><text x=${labelX} y=${labelY} class="lock">${abbreviate(lock)}</text>`;
+        ><text x=${labelX} y=${labelY} class="lock">${abbreviate(displayLockName(lock))}</text>`;
     });
 }
 
@@ -85,11 +85,12 @@ function renderRing({ owners, waits }) {
 async function removeOwner(list, owner, lock, reason) {
   const queue = await callApi('GET', apiPath`lock-service/locks/${lock}`);
   const entries = queue[list].filter((entry) => entry.owner === owner);
+  const values = { owner, lock: displayLockName(lock) };
   if (entries.length === 0) {
-    throw new Error(t('dead.gone', { owner, lock }));
+    throw new Error(t('dead.gone', values));
   }
   if (entries.some((entry) => entry.principal !== entries[0].principal)) {
-    throw new Error(t('dead.several', { owner, lock }));
+    throw new Error(t('dead.several', values));
   }
   return removeFromQueue(lock, entries[0], reason);
 }
@@ -103,7 +104,8 @@ export function renderBlockedLocks() {
 }
 
 function renderBlockedLock({ lock, holder, since }) {
-  const text = t('dead.remains', { lock, holder, span: formatDuration(Date.now() - since) });
+  const span = formatDuration(Date.now() - since);
+  const text = t('dead.remains', { lock: displayLockName(lock), holder, span });
   return html`<div class="note warn remains">
     <a href=${link('locks', [lock])}>${text}</a> ${renderForceButton(lock, holder)}
   </div>`;
@@ -113,7 +115,7 @@ function renderForceButton(lock, holder) {
   if (!hasRole('operator')) {
     return nothing;
   }
-  return renderEndButton('force', { owner: holder, name: lock }, (reason) =>
+  return renderEndButton('force', { owner: holder, name: displayLockName(lock) }, (reason) =>
     removeOwner('holders', holder, lock, reason),
   );
 }
@@ -122,7 +124,11 @@ function renderWait({ owner, lock, for: others }) {
   const since = liveData.locks?.locks.find(
     ({ name, waiters }) => name === lock && waiters === 1,
   )?.waitingSince;
-  const text = t('dead.wait', { owner, lock, others: others.join(t('list.and')) });
+  const text = t('dead.wait', {
+    owner,
+    lock: displayLockName(lock),
+    others: others.join(t('list.and')),
+  });
   return html`<li>
     <a href=${link('locks', [lock])}>${text}</a> ${renderWaitTime(since)}
     ${renderCancelButton(owner, lock)}
@@ -135,9 +141,9 @@ function renderCancelButton(owner, lock) {
   }
   return renderEndButton(
     'cancel',
-    { owner, name: lock },
+    { owner, name: displayLockName(lock) },
     (reason) => removeOwner('waiters', owner, lock, reason),
-    t('dead.cancel', { owner, lock }),
+    t('dead.cancel', { owner, lock: displayLockName(lock) }),
   );
 }
 

@@ -6,6 +6,7 @@ import { callApi, apiPath } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, replaceRoute } from '../router.js';
 import { renderError } from '../dialog.js';
+import { displayLockName, storedLockName } from '../model.js';
 import { renderDeadlock, renderBlockedLocks } from './deadlock.js';
 import {
   foundCount,
@@ -39,7 +40,16 @@ let reloadRequested = false;
 let rowLimit = PAGE_SIZE;
 let timer = null;
 
-const selectedLockName = () => (state.route.view === 'locks' ? state.route.parts[0] : undefined);
+/** Returns the stored name of the selected lock. A link may spell it with slashes or with %2F. */
+function selectedLockName() {
+  const { view, parts } = state.route;
+  if (view !== 'locks' || parts.length === 0) {
+    return undefined;
+  }
+  return storedLockName(parts.join('/'));
+}
+
+export const title = ({ parts }) => displayLockName(parts.join('/'));
 
 export function onEvent(event, data) {
   if (event === 'locks') {
@@ -65,7 +75,7 @@ export function onEvent(event, data) {
 }
 
 export function enter(route) {
-  if (queue?.name !== route.parts[0]) {
+  if (queue?.name !== selectedLockName()) {
     rowLimit = PAGE_SIZE;
     error = null;
   }
@@ -147,7 +157,8 @@ function renderMatchedOwner({ name, holder }) {
 function renderRow(lock, longest) {
   return html`<tr>
     <th scope="row">
-      <a href=${link('locks', [lock.name])}>${lock.name}</a>${renderMatchedOwner(lock)}
+      <a href=${link('locks', [lock.name])}>${displayLockName(lock.name)}</a
+      >${renderMatchedOwner(lock)}
     </th>
     <td data-label=${t('locks.holder')}>${renderHolder(lock)}</td>
     <td data-label=${t('locks.held')}>
@@ -180,8 +191,9 @@ const taskCount = () => counts.tasks ?? 0;
 function findMatches(searchText) {
   const needsServerResults = searchText && counts.locks + taskCount() > locks.size;
   const all = needsServerResults ? new Map([...foundLocks(), ...locks]) : locks;
+  const text = displayLockName(searchText).toLowerCase();
   return [...all.values()].filter(
-    ({ name }) => name.toLowerCase().includes(searchText.toLowerCase()) || hasOwner(name),
+    ({ name }) => displayLockName(name).toLowerCase().includes(text) || hasOwner(name),
   );
 }
 
@@ -271,7 +283,9 @@ function renderLockPage(name) {
   if (loadedQueue?.task) {
     const errorNote = error ? renderError(error) : nothing;
     return html`${backLink}
-      <h1>${loadedQueue.task.name} <span class="pill">${t('tasks.kind')}</span></h1>
+      <h1>
+        ${displayLockName(loadedQueue.task.name)} <span class="pill">${t('tasks.kind')}</span>
+      </h1>
       ${errorNote}${renderClaimsCard(loadedQueue)}${renderTaskWaiters(loadedQueue)}`;
   }
   const deadlockCards = deadlocks
@@ -279,7 +293,7 @@ function renderLockPage(name) {
     .map(renderDeadlock);
   return html`${backLink}
     <h1>
-      ${name}
+      ${displayLockName(name)}
       ${loadedQueue ? html`<span class="pill">${t('kind.' + loadedQueue.kind)}</span>` : nothing}
     </h1>
     ${error ? renderError(error) : nothing} ${deadlockCards}${renderBlockedLocks()}
@@ -306,23 +320,23 @@ function renderTaskWaiters(loadedQueue) {
 export function view(route) {
   // During a search, the results come before the deadlocks.
   const { q = '' } = route.query;
-  const title = html`<h1>${t('view.locks')}</h1>`;
+  const heading = html`<h1>${t('view.locks')}</h1>`;
   if (lockService === null) {
-    return html`${title}
+    return html`${heading}
       <p class="empty reading">${t('locks.loading')}</p>`;
   }
   if (!lockService.available) {
-    return html`${title}
+    return html`${heading}
       <div class="note warn" role="alert">
         <strong>${t('locks.trouble.' + lockService.trouble)}</strong>${renderUnavailableReason()}
       </div>`;
   }
   if (route.parts.length > 0) {
-    return renderLockPage(route.parts[0]);
+    return renderLockPage(selectedLockName());
   }
   const above = q ? nothing : [deadlocks.map(renderDeadlock), renderBlockedLocks()];
   const below = q ? deadlocks.map(renderDeadlock) : nothing;
-  return html`${title}${above}${renderLockList(q)}${renderTasks(q)}${below}`;
+  return html`${heading}${above}${renderLockList(q)}${renderTasks(q)}${below}`;
 }
 
 function renderUnavailableReason() {

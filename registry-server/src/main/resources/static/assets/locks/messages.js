@@ -8,13 +8,13 @@ addMessages({
     'locks.found': '{found} of {count} {count|lock|locks}',
     'locks.count': '{count} locks in use, the longest wait first',
     'locks.count.one': '1 lock in use',
-    'locks.part': 'This list has the {shown} with the longest waits. Search for the name of a ' +
-      'lock or of an owner to see others.',
+    'locks.part': 'Only the {shown} locks with the longest waits are listed. Search for the name ' +
+      'of a lock or of an owner to see others.',
     'locks.none': 'No lock is in use.',
-    'locks.nothing': 'No lock and no owner has such a name.',
+    'locks.nothing': 'No lock, holder or waiter matches the search.',
     'locks.more': 'Show more',
     'locks.back': 'All locks',
-    'locks.loading': 'Asking the lock service …',
+    'locks.loading': 'Reading the locks …',
     'locks.name': 'Lock',
     'locks.kind': 'Kind',
     'locks.holder': 'Holder',
@@ -49,13 +49,13 @@ addMessages({
     'place.waits': 'waiting for {span}',
     'place.token': 'fencing token',
     'place.left': 'lease: {left} of {ttl} left',
-    'place.session': 'until its ZooKeeper session ends',
+    'place.session': 'held until its ZooKeeper session ends',
     'place.unknown': 'unknown',
     'place.revoked': 'renewal stopped: {reason}',
     'client.rest': 'REST',
     'client.curator': 'Curator',
     'client.foreign': 'other client',
-    'place.principal': 'principal {principal}',
+    'place.principal': 'authenticated as {principal}',
     'revoke.do': 'Stop renewing',
     'revoke.title': 'Stop renewing {name} for {owner}?',
     'revoke.text': 'Roster refuses the next renewal, and tells {owner} the reason. The lock ' +
@@ -66,18 +66,20 @@ addMessages({
       'the lock: only resources that check the fencing token are safe.',
     'cancel.do': 'Remove from queue',
     'cancel.title': 'Remove {owner} from the queue of {name}?',
-    'cancel.text': 'The call of {owner} ends without the lock. Waiters behind {owner} move up.',
+    'cancel.text': '{owner} stops waiting, and does not get the lock. The waiters behind it move ' +
+      'up.',
     'tasks.title': 'Scheduled tasks',
     'tasks.kind': 'scheduled task',
     'tasks.name': 'Task',
-    'tasks.due': 'Last due',
+    'tasks.due': 'Last scheduled run',
     'tasks.part': 'This list has {shown} of {count} {count|task|tasks}. Search for the name of a ' +
       'task to see others.',
-    'claim.title': 'Claims',
+    'claim.title': 'Claimed runs',
     'claim.due': 'Due {due}',
-    'claim.stored': 'Stored as',
-    'claim.text': 'An instance claims a due time before it runs the task. The other instances ' +
-      'then skip this time and all earlier ones. A claim does not show whether the run succeeded.',
+    'claim.stored': 'Name of the lock:',
+    'claim.text': 'Before an instance runs the task, it claims the scheduled run. The other ' +
+      'instances then skip this run and all earlier ones. A claim does not show whether the ' +
+      'run succeeded.',
     'unclaim.do': 'Remove claim',
     'unclaim.title': 'Remove the claim of {name}?',
     'unclaim.text': 'Remove the claim for {due} if an instance with a wrong clock has made it. ' +
@@ -89,8 +91,8 @@ addMessages({
     'dead.wait': '{owner} waits for {lock} behind {others}',
     'dead.since': 'for {span}',
     'dead.picture': 'Who waits for whom',
-    'dead.cancel': 'The call of {owner} ends without {lock}. The others go on when {owner} ' +
-      'releases the locks that it holds.',
+    'dead.cancel': '{owner} stops waiting, and does not get {lock}. The others continue when ' +
+      '{owner} releases the locks that it holds.',
     'dead.remains': '{holder} still holds {lock}. Others have waited for it for {span}.',
     'dead.gone': '{owner} has left the queue of {lock}.',
     'dead.several': 'Several clients with the name {owner} are in the queue of {lock}. Open the ' +
@@ -98,14 +100,14 @@ addMessages({
   },
   zh: {
     'locks.search': '按锁或持有者搜索',
-    'locks.found': '{count} 把锁中的 {found} 把',
+    'locks.found': '共 {count} 把锁，匹配 {found} 把',
     'locks.count': '{count} 把锁正在使用，等待最久的排在前面',
     'locks.part': '此列表仅含等待最久的 {shown} 把。要查看其他锁，请按锁或持有者的名称搜索。',
     'locks.none': '当前没有正在使用的锁。',
     'locks.nothing': '没有名称匹配的锁、持有者或等待者。',
     'locks.more': '显示更多',
     'locks.back': '全部锁',
-    'locks.loading': '正在询问锁服务…',
+    'locks.loading': '正在读取锁…',
     'locks.name': '锁',
     'locks.kind': '类型',
     'locks.holder': '持有者',
@@ -137,13 +139,13 @@ addMessages({
     'place.waits': '已等待 {span}',
     'place.token': 'fencing token',
     'place.left': '租约剩余 {left}，共 {ttl}',
-    'place.session': '直到其 ZooKeeper 会话结束',
+    'place.session': '持有至其 ZooKeeper 会话结束',
     'place.unknown': '未知',
     'place.revoked': '已停止续期：{reason}',
     'client.rest': 'REST',
     'client.curator': 'Curator',
     'client.foreign': '其他客户端',
-    'place.principal': '主体 {principal}',
+    'place.principal': '认证身份：{principal}',
     'revoke.do': '停止续期',
     'revoke.title': '停止为 {owner} 续期 {name}？',
     'revoke.text': 'Roster 会拒绝下一次续期，并将原因告知 {owner}。{owner} 释放后锁即移交，' +
@@ -154,7 +156,7 @@ addMessages({
       'token 的资源才是安全的。',
     'cancel.do': '移出队列',
     'cancel.title': '将 {owner} 移出 {name} 的队列？',
-    'cancel.text': '{owner} 的调用会结束，且未获得锁；后面的等待者依次前移。',
+    'cancel.text': '{owner} 将停止等待，且不会获得锁；后面的等待者依次前移。',
     'tasks.title': '定时任务',
     'tasks.kind': '定时任务',
     'tasks.name': '任务',
@@ -162,7 +164,7 @@ addMessages({
     'tasks.part': '此列表仅含 {count} 个任务中的 {shown} 个。要查看其他任务，请按任务名称搜索。',
     'claim.title': '认领记录',
     'claim.due': '计划时间 {due}',
-    'claim.stored': '存储名称',
+    'claim.stored': '锁名称：',
     'claim.text': '实例在执行任务前会先认领计划时间，其他实例随后会跳过该时间及更早的时间。' +
       '认领记录不表示执行是否成功。',
     'unclaim.do': '删除认领记录',
@@ -175,7 +177,7 @@ addMessages({
     'dead.wait': '{owner} 正在等待 {lock}，排在 {others} 之后',
     'dead.since': '已等待 {span}',
     'dead.picture': '等待关系图',
-    'dead.cancel': '{owner} 的调用会结束，且未获得 {lock}。{owner} 释放自己持有的锁后，' +
+    'dead.cancel': '{owner} 将停止等待，且不会获得 {lock}。{owner} 释放自己持有的锁后，' +
       '其余的即可继续。',
     'dead.remains': '{holder} 仍持有 {lock}，他人已等待 {span}。',
     'dead.gone': '{owner} 已不在 {lock} 的队列中。',

@@ -4,6 +4,7 @@ import { html, nothing, repeat } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField } from '../dialog.js';
+import { displayLockName } from '../model.js';
 import { hasRole } from '../session.js';
 import { renderWaitBar } from './wait.js';
 import './messages.js';
@@ -73,7 +74,7 @@ function renderActions(queue, entry) {
     return nothing;
   }
   const values = {
-    name,
+    name: displayLockName(name),
     owner: ownerName(entry),
     left: entry.ttl && formatDuration(entry.expiresInMs - msSinceLoad(queue)),
   };
@@ -185,7 +186,7 @@ export function renderQueueCard(queue, counts, limit, onShowMore) {
   };
   const [held, waiting] = [totalOf('holders'), totalOf('waiters')];
   if (held + waiting === 0) {
-    return html`<p class="empty">${t('queue.gone', { name: queue.name })}</p>`;
+    return html`<p class="empty">${t('queue.gone', { name: displayLockName(queue.name) })}</p>`;
   }
   const permitsText =
     kind === 'SEMAPHORE' ? t('kind.permits', { used: held, all: permits }) : nothing;

@@ -4,6 +4,7 @@
 import { html, nothing, repeat } from '../lib.js';
 import { formatFullTime, t } from '../i18n.js';
 import { link } from '../router.js';
+import { displayLockName } from '../model.js';
 import { hasRole } from '../session.js';
 import { renderEndButton, removeFromQueue } from './queue.js';
 import './messages.js';
@@ -14,7 +15,8 @@ const hashOf = (lock) => lock.slice(lock.lastIndexOf(':') + 1);
 function renderRow({ name, task }) {
   return html`<tr>
     <th scope="row">
-      <a href=${link('locks', [name])}>${task.name}</a> <small>${hashOf(name)}</small>
+      <a href=${link('locks', [name])}>${displayLockName(task.name)}</a>
+      <small>${hashOf(name)}</small>
     </th>
     <td data-label=${t('tasks.due')}>
       <time datetime=${task.due}>${formatFullTime(task.due)}</time>
@@ -61,7 +63,7 @@ function formatDueTime({ owner = t('place.unknown') }) {
 }
 
 function renderClaim(queue, entry) {
-  const values = { name: queue.task.name, due: formatDueTime(entry) };
+  const values = { name: displayLockName(queue.task.name), due: formatDueTime(entry) };
   const removeButton = renderEndButton('unclaim', values, (reason) =>
     removeFromQueue(queue.name, entry, reason),
   );
@@ -82,6 +84,6 @@ export function renderClaimsCard(queue) {
     <ul class="queue">
       ${queue.holders.map((entry) => renderClaim(queue, entry))}
     </ul>
-    <p class="soft">${t('claim.stored')} <code>${queue.name}</code></p>
+    <p class="soft">${t('claim.stored')} <code>${displayLockName(queue.name)}</code></p>
   </section>`;
 }

@@ -4,7 +4,7 @@
 import { html, nothing, svg } from '../lib.js';
 import { addMessages, formatClock, formatRange, t, formatTime } from '../i18n.js';
 import { link } from '../router.js';
-import { findRecovery, liveData } from '../model.js';
+import { displayLockName, findRecovery, liveData } from '../model.js';
 import { renderLegend, toneOf, worstTone } from '../shared/activity.js';
 
 addMessages({
@@ -16,12 +16,12 @@ addMessages({
     'lanes.count.one': '{at}: 1 event',
     'lanes.lane': '{name}: {count} events',
     'lanes.lane.one': '{name}: 1 event',
-    'lanes.waits': '{name}: somebody waits since {at}',
+    'lanes.waits': '{name}: a client has been waiting for this lock since {at}',
     'lanes.bad': 'lost or failed',
-    'lanes.warn': 'changed, or back after a failure',
-    'lanes.good': 'came, or came back',
+    'lanes.warn': 'changed, or a failure that has ended',
+    'lanes.good': 'joined or recovered',
     'lanes.closed': 'stopped normally',
-    'lanes.lasts': 'thin line: somebody waits, or a member is away',
+    'lanes.lasts': 'thin line: a long wait for a lock, or a ZooKeeper member that does not answer',
   },
   zh: {
     'lanes.title': '最近一小时',
@@ -34,7 +34,7 @@ addMessages({
     'lanes.warn': '变更，或故障已恢复',
     'lanes.good': '上线或恢复',
     'lanes.closed': '正常停止',
-    'lanes.lasts': '细线：有人等待，或成员无响应',
+    'lanes.lasts': '细线：长时间等锁，或 ZooKeeper 成员无响应',
   },
 });
 
@@ -81,7 +81,10 @@ function lastingProblems(kind) {
       .map((entry) => ({
         from: entry.waitingSince,
         to: Date.now(),
-        title: t('lanes.waits', { name: entry.name, at: formatTime(entry.waitingSince, 'short') }),
+        title: t('lanes.waits', {
+          name: displayLockName(entry.name),
+          at: formatTime(entry.waitingSince, 'short'),
+        }),
       }));
   }
   if (kind !== 'ensemble') {

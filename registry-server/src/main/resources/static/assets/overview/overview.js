@@ -3,9 +3,9 @@
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
 import { redraw } from '../store.js';
-import { link, replaceRoute } from '../router.js';
+import { link, replaceRoute, withParameter } from '../router.js';
 import * as model from '../model.js';
-import { liveData } from '../model.js';
+import { displayLockName, liveData } from '../model.js';
 import { findProblems, loadAccessWarnings } from './attention.js';
 import { renderActivityChart, selectedPeriod } from './lanes.js';
 import { renderCallGraph } from '../calls/calls.js';
@@ -21,23 +21,24 @@ addMessages({
     'overview.happened': 'What happened',
     'overview.all': 'All',
     'overview.filter': 'Show only',
-    'overview.find': 'Search by name, address or principal',
+    'overview.find': 'Search by name, address or user',
     'overview.more': 'Show more',
-    'overview.unknown': 'not known yet',
+    'overview.unknown': 'no data yet',
     'overview.services': '{count|service|services}',
     'overview.instances': '{count|instance|instances}',
-    'overview.up': 'of them up',
-    'overview.lost': 'of them with 0 up',
+    'overview.up': 'instances up',
+    'overview.lost': 'with no instance up',
     'overview.nomatch': 'No event matches {q}.',
+    'overview.ininstances': 'Search the instances for {q}',
     'overview.inlocks': 'Search the locks for {q}',
     'overview.members': '{there} of {all}',
-    'overview.quorum': '{all|member|members}, a quorum',
-    'overview.noquorum': '{all|member|members}, no quorum',
-    'overview.unsure': '{all|member|members}, quorum unknown',
+    'overview.quorum': '{all|member answers|members answer}: there is a quorum',
+    'overview.noquorum': '{all|member answers|members answer}: no quorum',
+    'overview.unsure': '{all|member answers|members answer}: quorum unknown',
     'overview.leads': '{leader} leads, epoch {epoch}',
-    'overview.alone': 'a single member',
-    'overview.held': 'held',
-    'overview.waiting': 'waiting',
+    'overview.alone': 'It is the only member.',
+    'overview.held': '{count|holder|holders}',
+    'overview.waiting': '{count|waiter|waiters}',
     'overview.locks': '{count|lock|locks} in use',
     'overview.nolocks': 'The lock service does not answer.',
   },
@@ -49,22 +50,23 @@ addMessages({
     'overview.filter': '只显示',
     'overview.find': '按名称、地址或操作员搜索',
     'overview.more': '显示更多',
-    'overview.unknown': '尚未获知',
-    'overview.services': '服务',
-    'overview.instances': '实例',
-    'overview.up': '可用',
-    'overview.lost': '无可用实例',
+    'overview.unknown': '暂无数据',
+    'overview.services': '个服务',
+    'overview.instances': '个实例',
+    'overview.up': '个实例可用',
+    'overview.lost': '个服务无可用实例',
     'overview.nomatch': '没有与 {q} 匹配的事件。',
+    'overview.ininstances': '在实例中搜索 {q}',
     'overview.inlocks': '在锁中搜索 {q}',
     'overview.members': '{there}/{all}',
     'overview.quorum': '成员在线，达到法定人数',
     'overview.noquorum': '成员在线，未达到法定人数',
     'overview.unsure': '成员响应，法定人数未知',
     'overview.leads': '{leader} 为 Leader，epoch {epoch}',
-    'overview.alone': '单成员，没有 Follower',
-    'overview.held': '持有',
-    'overview.waiting': '等待',
-    'overview.locks': '使用中的锁',
+    'overview.alone': '集群只有这一个成员',
+    'overview.held': '个持有者',
+    'overview.waiting': '个等待者',
+    'overview.locks': '把锁在使用',
     'overview.nolocks': '锁服务无响应。',
   },
 });
@@ -171,8 +173,8 @@ function renderLockFigures() {
   }
   return html`<div class="figures">
     ${renderFigure(counts.locks, t('overview.locks', { count: counts.locks }))}
-    ${renderFigure(counts.holders, t('overview.held'))}
-    ${renderFigure(counts.waiters, t('overview.waiting'))}
+    ${renderFigure(counts.holders, t('overview.held', { count: counts.holders }))}
+    ${renderFigure(counts.waiters, t('overview.waiting', { count: counts.waiters }))}
   </div>`;
 }
 
@@ -205,16 +207,11 @@ function filterActivity(query, searchText) {
     entries = entries.filter((entry) => entry.kind === query.kind);
   }
   const matchesSearch = (entry) => {
-    const texts = [...entry.subject, ...Object.keys(entry.places), entry.principal ?? ''];
+    const subject = entry.kind === 'locks' ? entry.subject.map(displayLockName) : entry.subject;
+    const texts = [...subject, ...Object.keys(entry.places), entry.principal ?? ''];
     return texts.some((text) => text.toLowerCase().includes(searchText));
   };
   return groupActivity(entries.filter(matchesSearch));
-}
-
-/** Returns a copy of the query with the parameter set, or removed if the value is empty. */
-function withParameter(query, name, value) {
-  const { [name]: _, ...others } = query;
-  return value ? { ...others, [name]: value } : others;
 }
 
 function renderActivity(query) {
@@ -231,7 +228,7 @@ function renderActivity(query) {
       ${t('overview.find')}
       <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${onSearchInput} />
     </label>
-    ${renderMatches(query, searchText, found)} ${renderLockSearchLink(query, searchText)}
+    ${renderMatches(query, searchText, found)} ${renderSearchLinks(query, searchText)}
     ${renderMoreButton(found)}
   </section>`;
 }
@@ -250,11 +247,12 @@ function showMore() {
   redraw();
 }
 
-function renderLockSearchLink(query, searchText) {
+function renderSearchLinks(query, searchText) {
   if (!searchText) {
     return nothing;
   }
-  return html`<p>
+  return html`<p class="links">
+    <a href=${link('services', [], { q: query.q })}>${t('overview.ininstances', query)}</a>
     <a href=${link('locks', [], { q: query.q })}>${t('overview.inlocks', query)}</a>
   </p>`;
 }

@@ -16,12 +16,12 @@ addMessages({
     'bars.more': 'and {count} more {count|address|addresses}',
     'bars.lost': 'lost: {range}',
     'bars.out': 'registered, but not up: {range}',
-    'bars.unknown': 'stopped, or not known',
+    'bars.unknown': 'not registered, or no data',
     'bars.good': 'joined, or up',
     'bars.warn': 'changed, or not up',
-    'bars.bad': 'lost',
+    'bars.bad': 'lost without a normal stop',
     'bars.closed': 'stopped normally',
-    'bars.none': 'not registered, or not known',
+    'bars.none': 'not registered, or no data',
   },
   zh: {
     'bars.label': '{place}：最近一小时注册 {count} 次',
@@ -29,17 +29,18 @@ addMessages({
     'bars.more': '另有 {count} 个地址',
     'bars.lost': '掉线：{range}',
     'bars.out': '已注册，但不可用：{range}',
-    'bars.unknown': '已停止，或未知',
+    'bars.unknown': '未注册，或没有数据',
     'bars.good': '上线或可用',
     'bars.warn': '变更或不可用',
-    'bars.bad': '掉线',
+    'bars.bad': '意外掉线',
     'bars.closed': '正常停止',
-    'bars.none': '未注册，或未知',
+    'bars.none': '未注册，或没有数据',
   },
 });
 
 const HOUR = 3_600_000;
 const MAX_BARS = 12;
+const byNumber = new Intl.Collator('en', { numeric: true });
 
 /**
  * Returns the intervals in which an instance was registered, by endpoint: {id, from, to, up, lost}.
@@ -159,6 +160,5 @@ function renderOmittedNote(intervals) {
 }
 
 function mostChangesFirst([placeA, intervalsA], [placeB, intervalsB]) {
-  const byPlace = placeA < placeB ? -1 : 1;
-  return intervalsB.length - intervalsA.length || byPlace;
+  return intervalsB.length - intervalsA.length || byNumber.compare(placeA, placeB);
 }

@@ -12,13 +12,13 @@ addMessages({
   en: {
     'lane.all': 'Lanes',
     'lane.name': 'Lane',
-    'lane.header': 'Header',
-    'lane.share': 'Share',
+    'lane.header': 'Request header',
+    'lane.share': 'Share of requests',
     'state.lanes': 'only in lanes',
     'lane.do': 'Set the share',
-    'lane.title': 'Set the share of {lane}?',
-    'lane.text': 'Gateways send this part of their requests into the lane, for all its services. ' +
-      '0 ends it.',
+    'lane.title': 'Set the share of requests for the lane {lane}?',
+    'lane.text': 'Gateways send this percentage of their requests into the lane. It applies to ' +
+      'all services in the lane. With 0, only requests with the header reach the lane.',
     'lane.percent': 'Percent',
   },
   zh: {
@@ -29,7 +29,8 @@ addMessages({
     'state.lanes': '仅在泳道中',
     'lane.do': '设置比例',
     'lane.title': '设置 {lane} 的流量比例？',
-    'lane.text': '网关会把这一比例的请求送入该泳道，对泳道中的所有服务生效。设为 0 即停止。',
+    'lane.text': '网关会把这一比例的请求送入该泳道，对泳道中的所有服务生效。' +
+      '设为 0 后，只有带该请求头的请求会进入泳道。',
     'lane.percent': '百分比',
   },
 });

@@ -6,15 +6,15 @@ import { liveData } from '../model.js';
 
 addMessages({
   en: {
-    'reserve.used': 'on its reserve in {centre}',
-    'reserve.stale': 'The list is stale since {at}.',
-    'reserve.ready': 'The reserve in {centre} has {instances} {instances|instance|instances}. ' +
-      'Callers use it while no instance here is usable.',
+    'reserve.used': 'uses reserve instances in {centre}',
+    'reserve.stale': 'Their list has not been updated since {at}.',
+    'reserve.ready': 'The data centre {centre} has {instances} reserve ' +
+      '{instances|instance|instances}. Callers use the reserve while no local instance is usable.',
   },
   zh: {
     'reserve.used': '正在使用 {centre} 的备用实例',
     'reserve.stale': '该列表自 {at} 起未更新。',
-    'reserve.ready': '{centre} 有 {instances} 个备用实例。本地没有可用实例时，调用方会使用它们。',
+    'reserve.ready': '数据中心 {centre} 有 {instances} 个备用实例。本地没有可用实例时，调用方会使用它们。',
   },
 });
 

@@ -1,18 +1,15 @@
-// The services view: the list of services, and the page of a service with its instances.
+// The services view: the list of services with its search, and the page of a service.
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, currentLanguage, formatDuration, t, formatTime } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, replaceRoute } from '../router.js';
-import { openDialog, renderReasonField } from '../dialog.js';
-import { hasRole } from '../session.js';
 import {
   vanishedServices,
   endpointOf,
   flappingEndpoints,
   parseLaneName,
-  isNew,
   liveData,
   lanesByService,
   recentDepartures,
@@ -21,41 +18,37 @@ import {
 } from '../model.js';
 import { renderServiceChart } from './bars.js';
 import { renderSparkline } from './curve.js';
+import { filterRows, renderFilters } from './filters.js';
+import { renderInstanceTable, renderStatusHelp } from './instances.js';
 import { renderLaneCard, renderLanePills, shareActivity } from './lanes.js';
 import { renderReserveNotes, renderReservePills } from './reserve.js';
+import { rowsOf, searchInstances, sortByAddress } from './search.js';
 import { renderServiceCalls } from '../calls/calls.js';
-import {
-  renderFailureNote,
-  callFindings,
-  isSick,
-  renderCallerReports,
-  describeCallProblem,
-  describeCallers,
-} from '../calls/reports.js';
+import { renderFailureNote, callFindings, describeCallProblem } from '../calls/reports.js';
 import { renderActivityList } from '../shared/activity.js';
-import { statusAuthor, takenOutBy } from '../shared/author.js';
 import '../shared/service-messages.js';
 
 addMessages({
   en: {
     'services.since': '0 up, since {at}',
     'state.left': 'stopped normally',
-    'state.lost': 'all lost',
+    'state.lost': 'all instances lost',
     'state.missing': 'called, but no instance',
     'state.flapping': 'comes and goes',
-    'instance.already': 'Nothing was changed: {place} is {status} already.',
   },
   zh: {
     'services.since': '自 {at} 起无可用实例',
     'state.left': '正常停止',
-    'state.lost': '无可用实例',
+    'state.lost': '实例全部掉线',
     'state.missing': '被调用，但没有实例',
     'state.flapping': '反复上下线',
-    'instance.already': '未做更改：{place} 已是“{status}”状态。',
   },
 });
 
 const PAGE_SIZE = 100;
+/** A search draws few rows at first, so that it keeps up with the typing. */
+const FIRST_FOUND_INSTANCES = 25;
+const MAX_FOUND_HOSTS = 12;
 const MAX_ACTIVITY_ROWS = 50;
 const FLAPPING = ['state.flapping', 'bad'];
 const HOUR = 3_600_000;
@@ -67,9 +60,20 @@ let rowLimit = PAGE_SIZE;
 /** The instance events of the selected service, oldest first. */
 let history = { name: null, events: [] };
 
+/** The path of the open page. A change of its filters needs no new history. */
+let openPath = null;
+
 export function enter(route) {
   rowLimit = PAGE_SIZE;
-  loadHistory(route.parts[0]);
+  const path = route.parts.join('/');
+  if (path !== openPath) {
+    openPath = path;
+    loadHistory(route.parts[0]);
+  }
+}
+
+export function leave() {
+  openPath = null;
 }
 
 /**
@@ -150,13 +154,13 @@ export function view(route) {
       <p class="empty reading">${t('services.loading')}</p>`;
   }
   if (route.parts.length > 0) {
-    return renderServicePage(...route.parts);
+    return renderServicePage(route.parts, route.query);
   }
   return renderServiceList(route.query.q ?? '');
 }
 
-function renderMoreButton(count) {
-  if (count > rowLimit) {
+function renderMoreButton(count, limit = rowLimit) {
+  if (count > limit) {
     return html`<div class="buttons">
       <button class="quiet" @click=${showMore}>${t('services.more')}</button>
     </div>`;
@@ -203,32 +207,83 @@ function serviceRows() {
 
 function renderServiceList(searchText) {
   const services = serviceRows();
-  const stoppedCount = services.filter((row) => row.lastDeparture?.cause === 'CLOSED').length;
-  const found = services.filter(({ name }) =>
-    name.toLowerCase().includes(searchText.toLowerCase()),
-  );
-  let summary = t('services.count', { count: services.length - stoppedCount });
-  if (searchText) {
-    summary = t('services.found', { found: found.length, count: services.length });
-  } else if (stoppedCount > 0) {
-    summary += t('services.before', { count: stoppedCount });
-  }
+  const content = searchText ? renderSearchResults(services, searchText) : renderAll(services);
   return html`<h1>${t('view.services')}</h1>
     <div class="card">
-      <label class="find">
+      <label class="find wide">
         ${t('services.search')}
-        <input type="search" .value=${searchText} autocomplete="off" @input=${onSearchInput} />
+        <input
+          type="search"
+          .value=${searchText}
+          placeholder=${t('services.example')}
+          autocomplete="off"
+          spellcheck="false"
+          @input=${onSearchInput}
+        />
       </label>
-      <p class="soft" role="status">${summary}</p>
-      ${renderServiceTable(services, found)}
+      <p class="soft" role="status">${content.summary}</p>
+      ${content.body}
     </div>`;
 }
 
-function renderServiceTable(services, found) {
-  if (found.length === 0) {
-    const key = services.length === 0 ? 'services.none' : 'services.nothing';
-    return html`<p class="empty">${t(key)}</p>`;
+function renderAll(services) {
+  const stoppedCount = services.filter((row) => row.lastDeparture?.cause === 'CLOSED').length;
+  let summary = t('services.count', { count: services.length - stoppedCount });
+  if (stoppedCount > 0) {
+    summary += t('services.before', { count: stoppedCount });
   }
+  if (services.length === 0) {
+    return { summary, body: html`<p class="empty">${t('services.none')}</p>` };
+  }
+  return { summary, body: renderServiceTable(services) };
+}
+
+function renderSearchResults(services, searchText) {
+  const text = searchText.trim().toLowerCase();
+  const named = services.filter(({ name }) => name.toLowerCase().includes(text));
+  const { exactHost, hosts, instances } = searchInstances(text);
+  const summary = t('services.found', {
+    services: named.length,
+    hosts: hosts.length,
+    instances: instances.length,
+  });
+  if (named.length + hosts.length + instances.length === 0) {
+    return { summary, body: html`<p class="empty">${t('services.nothing')}</p>` };
+  }
+  const body = html`${named.length > 0 ? renderServiceTable(named) : nothing}
+  ${renderFoundHosts(hosts, exactHost)} ${renderFoundInstances(instances, exactHost, text)}`;
+  return { summary, body };
+}
+
+function renderFoundHosts(hosts, exactHost) {
+  if (hosts.length === 0) {
+    return nothing;
+  }
+  const renderHost = ({ host, count }) =>
+    html`<a href=${link('hosts', [host])} class=${host === exactHost ? 'exact' : ''}
+      ><code>${host}</code> <small>${t('host.count', { count })}</small></a
+    >`;
+  const omitted = hosts.length - MAX_FOUND_HOSTS;
+  return html`<h2 class="found-title" id="hosts">${t('host.all')}</h2>
+    <nav class="segments chips hosts" aria-labelledby="hosts">
+      ${hosts.slice(0, MAX_FOUND_HOSTS).map(renderHost)}
+      ${omitted > 0 ? html`<small>${t('attention.more', { count: omitted })}</small>` : nothing}
+    </nav>`;
+}
+
+function renderFoundInstances(instances, exactHost, text) {
+  if (instances.length === 0) {
+    return nothing;
+  }
+  const limit = rowLimit - PAGE_SIZE + FIRST_FOUND_INSTANCES;
+  const rows = rowsOf(instances.slice(0, limit));
+  const heading = exactHost ? t('instance.onhost', { host: exactHost }) : t('services.instances');
+  return html`<h2 class="found-title" id="instances">${heading}</h2>
+    ${renderInstanceTable(rows, { services: true, searchText: text })}
+    ${renderMoreButton(instances.length, limit)}`;
+}
+
+function renderServiceTable(found) {
   return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('view.services')}>
       <table class="unbroken stack">
         <thead>
@@ -309,7 +364,7 @@ function activityAt(entries, place) {
  * Renders the page of a service, or of one of its addresses if place is given. A restarted instance
  * has a new id, but keeps its page.
  */
-function renderServicePage(name, place) {
+function renderServicePage([name, place], query) {
   const isHere = (endpoint) => !place || endpoint.place === place;
   const endpoints = endpointsOf(name).filter(isHere);
   const events = history.name === name ? history.events : [];
@@ -320,7 +375,7 @@ function renderServicePage(name, place) {
   const departed = recentDepartures(name).filter(
     (endpoint) => isHere(endpoint) && !endpoints.some((other) => other.place === endpoint.place),
   );
-  const rows = sortAndAssignKeys([...endpoints, ...departed]);
+  const rows = sortAndAssignKeys(name, [...endpoints, ...departed]);
   const [text, tone] = conditionOf(endpoints);
   const entries = [
     ...(liveData.byService.get(name) ?? []),
@@ -332,23 +387,21 @@ function renderServicePage(name, place) {
   const registeredInstances = new Map(
     endpoints.filter(({ registered }) => registered).map(({ instance }) => [instance.id, instance]),
   );
-  const hasActions = hasRole('operator') && rows.length > 0;
   return html`<p>
       <a href=${link('services', parentParts)}>← ${place ? name : t('services.back')}</a>
     </p>
     <h1>${name} ${place} ${conditionPill}${problemPill}${renderReservePills(name)}</h1>
     ${place ? nothing : renderFailureNote(name)} ${renderReserveNotes(name)}
     ${flappingEndpoints(name).filter(isHere).map(renderFlappingNote)}
-    <section class="card" aria-label=${t('services.hour')}>
-      <h2>${t('services.hour')}</h2>
-      ${renderServiceChart(name, registeredInstances, recentEvents)}
-    </section>
     <section class="card" aria-labelledby="instances">
       <h2 id="instances">
         ${t('services.instances')} <small>${describeUpCount(endpoints)}</small>
       </h2>
-      ${hasActions ? html`<p class="soft">${t('instance.aside')}</p>` : nothing}
-      ${renderInstanceTable(name, place, rows)}
+      ${place ? renderInstancesAt(place, rows) : renderInstancesOf(name, rows, query)}
+    </section>
+    <section class="card" aria-label=${t('services.hour')}>
+      <h2>${t('services.hour')}</h2>
+      ${renderServiceChart(name, registeredInstances, recentEvents)}
     </section>
     ${place ? nothing : renderServiceCalls(name)}
     ${renderLaneCard(parseLaneName(name)?.service ?? name)}
@@ -358,34 +411,23 @@ function renderServicePage(name, place) {
     </section>`;
 }
 
-function renderInstanceTable(name, place, rows) {
+/** Renders the instances at one address, which are few, with all their details. */
+function renderInstancesAt(place, rows) {
   if (rows.length === 0) {
-    const text = place ? t('instance.gone', { place }) : t('services.gone', { name });
-    return html`<p class="empty">${text}</p>`;
+    return html`<p class="empty">${t('instance.gone', { place })}</p>`;
   }
-  const actionsHeading = html`<th scope="col" class="actions">${t('instance.actions')}</th>`;
-  return html`<div class="scroll" tabindex="0" role="group" aria-labelledby="instances">
-      <table class="instances stack">
-        <thead>
-          <tr>
-            <th scope="col">${t('instance.id')}</th>
-            <th scope="col" class="state">${t('instance.status')}</th>
-            <th scope="col">${t('instance.metadata')}</th>
-            <th scope="col" class="age">${t('instance.age')}</th>
-            <th scope="col" class="layout">${t('instance.layout')}</th>
-            ${hasRole('operator') ? actionsHeading : nothing}
-          </tr>
-        </thead>
-        <tbody aria-live="polite" aria-relevant="additions removals">
-          ${repeat(
-            rows.slice(0, rowLimit),
-            ({ key }) => key,
-            (endpoint) => renderInstanceRow(name, endpoint),
-          )}
-        </tbody>
-      </table>
-    </div>
-    ${renderMoreButton(rows.length)}`;
+  return html`${renderInstanceTable(rows, { details: true })}${renderStatusHelp()}`;
+}
+
+function renderInstancesOf(name, rows, query) {
+  if (rows.length === 0) {
+    return html`<p class="empty">${t('services.gone', { name })}</p>`;
+  }
+  const found = filterRows(rows, query);
+  const table = renderInstanceTable(found, { details: 'details' in query, limit: rowLimit });
+  const noMatch = html`<p class="empty">${t('instance.nomatch')}</p>`;
+  return html`${renderFilters(rows, found, query)} ${found.length > 0 ? table : noMatch}
+  ${renderMoreButton(found.length)} ${renderStatusHelp()}`;
 }
 
 function renderFlappingNote(endpoint) {
@@ -410,212 +452,17 @@ function renderConditionPill(endpoints, lastDeparture, text, tone) {
   return html`<span class="pill ${departureTone}">${since}</span>`;
 }
 
-const STATE_TONES = { UP: 'good', DRAINING: 'warn', SUSPECT: 'warn', LEFT: '' };
-
 /**
  * Sorts endpoints by address and gives each a row key. The first key at an address omits the
  * instance id, so that a restarted instance keeps its row.
  */
-function sortAndAssignKeys(endpoints) {
-  const keyed = endpoints
-    .map((endpoint) => ({ ...endpoint, key: endpoint.place + ' ' + (endpoint.instance?.id ?? '') }))
-    .sort((a, b) => (a.key < b.key ? -1 : 1));
-  return keyed.map((endpoint, i) =>
-    endpoint.place === keyed[i - 1]?.place ? endpoint : { ...endpoint, key: endpoint.place },
-  );
-}
-
-/** Display names of the clients, which are the same in every language. */
-const CLIENTS = { rest: 'HTTP', eureka: 'Eureka', consul: 'Consul' };
-
-function renderStatus(endpoint) {
-  const author = takenOutBy(endpoint);
-  const defaultTone = author ? 'warn' : 'bad';
-  const tone = STATE_TONES[endpoint.state] ?? defaultTone;
-  return html`<span class="pill ${tone}">${t('status.' + endpoint.state)}</span
-    >${renderStatusAuthor(author)}`;
-}
-
-function renderStatusAuthor(author) {
-  if (!author) {
-    return nothing;
-  }
-  const reason = author.reason ? ' · ' + author.reason : '';
-  return html`<small>${author.at} ${t('author.by', author)}${reason}</small>`;
-}
-
-function renderInstanceRow(name, endpoint) {
-  const { place, instance, registered, at } = endpoint;
-  const hasJustJoined = registered && endpoint.state !== 'FLAPPING' && isNew(instance.id);
-  return html`<tr class=${hasJustJoined ? 'arrived' : ''} data-instance=${instance?.id ?? nothing}>
-    <th scope="row">
-      ${renderAddress(name, place, instance)}
-      <small>${renderInstanceId(instance, registered)}</small>
-    </th>
-    <td class="state" data-label=${t('instance.status')}>
-      ${renderStatus(endpoint)} ${renderCallerReports(name, endpoint)}
-    </td>
-    <td data-label=${t('instance.metadata')}>${renderMetadata(instance)}</td>
-    <td class="age" data-label=${t('instance.age')}>${renderAge(instance, registered, at)}</td>
-    <td class="layout" data-label=${t('instance.layout')}>
-      ${instance ? t('layout.' + instance.layout) : '–'} ${renderClientPill(instance)}
-    </td>
-    ${renderActionsCell(name, endpoint)}
-  </tr>`;
-}
-
-function renderActionsCell(name, endpoint) {
-  if (!hasRole('operator')) {
-    return nothing;
-  }
-  return html`<td class="actions">
-    ${endpoint.state === 'LEFT' ? nothing : renderActions(name, endpoint)}
-  </td>`;
-}
-
-function renderClientPill(instance) {
-  if (!CLIENTS[instance?.registeredBy]) {
-    return nothing;
-  }
-  return html`<span class="pill">${CLIENTS[instance.registeredBy]}</span>`;
-}
-
-function renderAge(instance, registered, at) {
-  if (!registered) {
-    if (at) {
-      return t('instance.ago', { span: formatDuration(Date.now() - at) });
-    }
-    return '–';
-  }
-  if (!instance.registeredAt) {
-    return '–';
-  }
-  return html`<time datetime=${instance.registeredAt} title=${formatTime(instance.registeredAt)}
-    >${formatDuration(Date.now() - Date.parse(instance.registeredAt))}</time
-  >`;
-}
-
-function renderInstanceId(instance, registered) {
-  if (!registered) {
-    return html`<code>${instance?.id ?? '–'}</code>`;
-  }
-  const href = link('tree', instance.path.split('/').filter(Boolean));
-  return html`<a href=${href}><code>${instance.id}</code></a>`;
-}
-
-function renderAddress(name, place, instance) {
-  if (instance?.address === null) {
-    return html`<span class="soft">${t('instance.noaddress')}</span>`;
-  }
-  const scheme = instance?.secure ? 'https://' : '';
-  return html`<a href=${link('services', [name, place])}><code>${scheme}${place}</code></a>`;
-}
-
-function renderMetadata(instance) {
-  const entries = Object.entries(instance?.metadata ?? {});
-  if (entries.length === 0) {
-    return html`<span class="soft">–</span>`;
-  }
-  return html`<ul class="metadata">
-    ${entries.map(([key, value]) => html`<li><code>${key}=${value}</code></li>`)}
-  </ul>`;
-}
-
-/**
- * The key of a button's texts ('drain.do' and others in shared/service-messages.js), and the status
- * that it sets.
- */
-const STATUS_BUTTONS = [
-  ['drain', 'DRAINING'],
-  ['out', 'OUT_OF_SERVICE'],
-  ['up', 'UP'],
-];
-
-/**
- * Returns whether setting the status would change nothing. An operator can still set a status that
- * only the application has set.
- */
-function isSet(instance, status) {
-  return instance?.status === status && (status === 'UP' || statusAuthor(instance) !== null);
-}
-
-/**
- * Returns an array with a warning if no other working instance would stay up, and otherwise an
- * empty array.
- */
-function lastInstanceWarnings(name, place) {
-  const others = endpointsOf(name).filter((endpoint) => endpoint.up && endpoint.place !== place);
-  if (!others.every((endpoint) => isSick(name, endpoint.place))) {
-    return [];
-  }
-  const key = others.length === 0 ? 'last.warning' : 'last.sick';
-  return [t(key, { name }) + ' ' + describeCallers(name)];
-}
-
-/**
- * Asks for confirmation, and then sets the status of an instance. The instance may be changed or
- * restarted while the dialog is open, so the action applies to the instance that is at the address
- * on confirmation.
- */
-function askStatus(name, { place, instance: selected }, key, status) {
-  const currentEntry = () => {
-    const here = endpointsOf(name).filter((endpoint) => endpoint.place === place);
-    return here.find(({ instance }) => instance?.id === selected?.id) ?? here[0] ?? {};
-  };
-  const notRegisteredError = () => new Error(t('instance.away', { place }));
-  const renderWarnings = () => {
-    const entry = currentEntry();
-    const author = takenOutBy(entry);
-    const warnings = [];
-    if (author) {
-      warnings.push(t('attention.out', { name: place, ...author }));
-    }
-    if (status !== 'UP' && !parseLaneName(name) && entry.up) {
-      warnings.push(...lastInstanceWarnings(name, place));
-    }
-    return warnings.map((warning) => html`<p class="note warn">${warning}</p>`);
-  };
-  openDialog({
-    title: t(key + '.title', { place }),
-    text: t(key + '.text'),
-    confirm: t(key + '.do'),
-    danger: status !== 'UP',
-    content: () => html`${renderWarnings()}${renderReasonField(status !== 'UP')}`,
-    action: async ({ reason }) => {
-      const { registered, instance } = currentEntry();
-      if (!registered) {
-        throw notRegisteredError();
-      }
-      if (isSet(instance, status)) {
-        throw new Error(t('instance.already', { place, status: t('status.' + status) }));
-      }
-      try {
-        await callApi('PATCH', apiPath`services/${name}/instances/${instance.id}`, {
-          body: { status, reason },
-        });
-      } catch (error) {
-        if (error.status === 404) {
-          throw notRegisteredError();
-        }
-        throw error;
-      }
-    },
-  });
-}
-
-/**
- * Renders all status buttons, disabling those that do not apply. Hiding a button would move another
- * one under the pointer.
- */
-function renderActions(name, endpoint) {
-  return STATUS_BUTTONS.map(
-    ([key, status]) =>
-      html`<button
-        class="small ${status === 'UP' ? 'quiet' : 'harm'}"
-        ?disabled=${isSet(endpoint.instance, status)}
-        @click=${() => askStatus(name, endpoint, key, status)}
-      >
-        ${t(key + '.do')}
-      </button>`,
+function sortAndAssignKeys(service, endpoints) {
+  const keyed = endpoints.map((endpoint) => ({
+    ...endpoint,
+    service,
+    key: endpoint.place + ' ' + (endpoint.instance?.id ?? ''),
+  }));
+  return sortByAddress(keyed).map((endpoint, i, sorted) =>
+    endpoint.place === sorted[i - 1]?.place ? endpoint : { ...endpoint, key: endpoint.place },
   );
 }

@@ -2,7 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, formatRange, formatDuration, t, formatTime } from '../i18n.js';
-import { findRecovery } from '../model.js';
+import { displayLockName, findRecovery } from '../model.js';
 import { link } from '../router.js';
 import { principalName } from './author.js';
 import './service-messages.js';
@@ -15,24 +15,24 @@ addMessages({
     'activity.places': '{count} instances',
     'activity.services': '{count} services',
     'activity.by': 'by {by}',
-    'activity.other': 'by another program',
+    'activity.other': 'by a program other than Roster',
     'activity.member': 'member {id}',
     'activity.back': 'back after {span}',
     'activity.away': 'not back yet',
-    'activity.leads': 'member {id} leads, before: member {before}',
+    'activity.leads': 'member {id} took over from member {before}',
     'change.ELECTED': 'new leader',
     'change.AWAY': 'no answer',
     'change.BACK': 'answers again',
     'change.QUORUM_AWAY': 'no quorum',
-    'change.QUORUM_BACK': 'quorum again',
+    'change.QUORUM_BACK': 'quorum restored',
     'change.WRITTEN': 'written',
     'change.DELETED': 'deleted',
     'change.EXPIRED': 'lease expired',
     'change.REVOKED': 'renewal stopped',
-    'change.FORCED': 'taken away',
+    'change.FORCED': 'lock taken away',
     'change.REMOVED': 'removed from queue',
     'change.DEADLOCK': 'deadlock',
-    'change.SHARE': 'share set',
+    'change.SHARE': 'traffic share set',
     'activity.lane': 'lane {lane}',
   },
   zh: {
@@ -42,7 +42,7 @@ addMessages({
     'activity.places': '{count} 个实例',
     'activity.services': '{count} 个服务',
     'activity.by': '操作员：{by}',
-    'activity.other': '由其他程序写入',
+    'activity.other': '由 Roster 以外的程序写入',
     'activity.member': '成员 {id}',
     'activity.back': '历时 {span}，已恢复',
     'activity.away': '尚未恢复',
@@ -56,10 +56,10 @@ addMessages({
     'change.DELETED': '已删除',
     'change.EXPIRED': '租约过期',
     'change.REVOKED': '停止续期',
-    'change.FORCED': '已收回',
+    'change.FORCED': '锁已收回',
     'change.REMOVED': '已移出队列',
     'change.DEADLOCK': '死锁',
-    'change.SHARE': '已设置比例',
+    'change.SHARE': '已设置流量比例',
     'activity.lane': '泳道 {lane}',
   },
 });
@@ -124,6 +124,9 @@ function subjectName(entry) {
   const { kind, subject, change, value, before } = entry;
   if (change === 'SHARE') {
     return t('activity.lane', { lane: subject[0] });
+  }
+  if (kind === 'locks') {
+    return displayLockName(subject[0]);
   }
   if (kind !== 'ensemble') {
     return subject.join(' ');

@@ -9,15 +9,16 @@ addMessages({
   en: {
     'author.unknown': 'unknown',
     'author.anonymous': 'anonymous',
-    'author.open': 'This server has no credentials. So changes made here are anonymous. A name ' +
-      'comes from another server, which asks for credentials.',
+    'author.open': 'This server does not ask users to sign in, so it records their changes as ' +
+      '“anonymous”. Changes with a user name were made on a server that does.',
     'author.by': 'by {by}',
     'author.noreason': 'no reason given',
   },
   zh: {
     'author.unknown': '未知',
     'author.anonymous': '匿名',
-    'author.open': '此服务器未启用登录，在这里操作的人显示为“匿名”。',
+    'author.open': '此服务器未启用登录，在这里所做的更改会记为“匿名”。' +
+      '带有用户名的更改是在启用了登录的服务器上完成的。',
     'author.by': '操作员：{by}',
     'author.noreason': '未说明原因',
   },

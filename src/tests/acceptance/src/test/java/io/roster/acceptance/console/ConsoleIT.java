@@ -511,6 +511,9 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			console.go("services/bikesvc");
 			assertThat(console.row("bikesvc0000000000")).containsText("up");
 			assertThat(console.main().getByRole(AriaRole.BUTTON)).hasCount(0);
+			console.go("hosts/127.0.0.1");
+			assertThat(console.row("bikesvc").first()).containsText("up");
+			assertThat(console.main().getByRole(AriaRole.BUTTON)).hasCount(0);
 			console.go("locks/" + ConsolePage.QUEUE);
 			assertThat(console.holders()).containsText("billing-1");
 			assertThat(console.main().getByRole(AriaRole.BUTTON)).hasCount(0);

@@ -83,17 +83,22 @@ public final class ConsolePage implements AutoCloseable {
 	 * @return their addresses
 	 */
 	List<String> views() {
+		return Stream.concat(sections().stream(),
+				Stream.of("services/bikesvc", "services?q=127.0.0", "hosts/127.0.0.1", "locks/" + QUEUE,
+						"ensemble/elections", "ensemble/simulator", "ensemble/configuration",
+						"tree/servers/bikesvc0000000000", "config/bikesvc/ride.price"))
+			.toList();
+	}
+
+	/** Returns the addresses of the links in the navigation. */
+	List<String> sections() {
 		Locator links = this.page.locator("header nav a");
 		if (!this.page.url().contains("#")) {
 			go("");
 		}
 		// On a phone they are in a menu.
 		links.first().waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
-		return Stream
-			.concat(links.all().stream().map((link) -> link.getAttribute("href").substring("#/".length())),
-					Stream.of("services/bikesvc", "locks/" + QUEUE, "ensemble/elections", "ensemble/simulator",
-							"ensemble/configuration", "tree/servers/bikesvc0000000000", "config/bikesvc/ride.price"))
-			.toList();
+		return links.all().stream().map((link) -> link.getAttribute("href").substring("#/".length())).toList();
 	}
 
 	public Page page() {

@@ -92,7 +92,7 @@ interface LockScenes {
 			assertThat(drawn.getByRole(AriaRole.IMG)).isVisible();
 			console.press(drawn.locator("li").filter(new Locator.FilterOptions().setHasText("dora waits")),
 					"Remove from queue");
-			assertThat(console.dialog()).containsText("The others go on when dora releases the locks that it holds.");
+			assertThat(console.dialog()).containsText("The others continue when dora releases the locks that it holds.");
 			console.dialog().getByLabel("Reason").fill("waits in a circle");
 			console.agree("Remove from queue");
 			assertThat(drawn).hasCount(0);
@@ -129,7 +129,7 @@ interface LockScenes {
 		List<URI> leases = IntStream.range(0, 500).mapToObj((i) -> locks().queue("many-" + i, "ann")).toList();
 		URI last = locks().queue("zz-last", "zoe");
 		try (ConsolePage console = open("locks")) {
-			assertThat(console.main()).containsText("This list has the 500 with the longest waits.");
+			assertThat(console.main()).containsText("Only the 500 locks with the longest waits are listed.");
 			console.page().getByLabel("Search by lock or owner").fill("ZZ-la");
 			assertThat(console.main().locator("tbody tr")).hasCount(1);
 			assertThat(console.row("zz-last")).containsText("zoe");
@@ -160,7 +160,7 @@ interface LockScenes {
 			console.dialog().getByLabel("Reason").fill("its disk is full");
 			console.agree("Take away now");
 			console.page().getByRole(AriaRole.LINK, new Page.GetByRoleOptions().setName("Audit trail")).click();
-			assertThat(console.text("This server has no credentials.")).isVisible();
+			assertThat(console.text("This server does not ask users to sign in")).isVisible();
 			console.page().getByLabel("Search by name").fill("disk is full");
 			assertThat(console.main().locator("tbody tr")).hasCount(1);
 			assertThat(console.row("audited")).containsText("taken away");

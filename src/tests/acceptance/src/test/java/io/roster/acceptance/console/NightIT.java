@@ -73,7 +73,7 @@ class NightIT {
 			assertThat(lines.first().getByRole(AriaRole.LINK)).hasCSS("text-decoration-line", "underline");
 			assertThat(lines.filter(containing(Night.FINISHED.get(0)))).hasCount(0);
 			assertThat(lines.last().boundingBox().y).isLessThan(SCREEN);
-			assertThat(console.main().locator(".figure.bad")).containsText("1of them with 0 up");
+			assertThat(console.main().locator(".figure.bad")).containsText("1with no instance up");
 		}
 	}
 
@@ -129,8 +129,8 @@ class NightIT {
 			assertThat(console.text("1 of 2 up")).isVisible();
 			Locator unsteady = console.row("127.0.0.1:9793");
 			assertThat(unsteady).containsText("comes and goes");
-			assertThat(unsteady.locator("th small a")).hasCount(0);
-			assertThat(unsteady.locator("th small a")).hasCount(1);
+			assertThat(unsteady.locator(".id a")).hasCount(0);
+			assertThat(unsteady.locator(".id a")).hasCount(1);
 			console.press(console.row("127.0.0.1:9792"), "Take out of service");
 			assertThat(console.dialog()).containsText("It is the only instance of rentals that stays up.");
 		}
@@ -161,7 +161,7 @@ class NightIT {
 	void aServiceThatLostAllInstancesStaysInTheList() {
 		try (ConsolePage console = open("services")) {
 			assertThat(console.row(Night.LOST)).containsText("0 up, since");
-			assertThat(console.row(Night.LOST)).containsText("all lost");
+			assertThat(console.row(Night.LOST)).containsText("all instances lost");
 			assertThat(console.row(Night.FINISHED.get(0))).containsText("stopped normally");
 			assertThat(console.text("more stopped normally in the last hour")).isVisible();
 			assertThat(console.row("bikesvc").getByRole(AriaRole.IMG)).hasCount(1);
@@ -178,7 +178,7 @@ class NightIT {
 			line.getByRole(AriaRole.LINK).click();
 			assertThat(console.button("Roll back to this")).isVisible();
 			assertThat(console.row("27.50").last()).containsText("ben · no reason given");
-			assertThat(console.text("A name comes from another server")).isVisible();
+			assertThat(console.text("This server does not ask users to sign in")).isVisible();
 			console.go("audit");
 			assertThat(console.row("ben")).containsText("ride.price: 2.75 → 27.50");
 		}

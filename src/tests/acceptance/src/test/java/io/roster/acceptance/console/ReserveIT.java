@@ -36,9 +36,9 @@ class ReserveIT {
 			register(west.awaitReady(), "bikes", 2);
 			URI gone = register(west, "maps", 3);
 			console.go("services");
-			assertThat(console.row("maps")).containsText("on its reserve in west");
+			assertThat(console.row("maps")).containsText("uses reserve instances in west");
 			console.go("services/bikes");
-			assertThat(console.main()).containsText("The reserve in west has 1 instance.");
+			assertThat(console.main()).containsText("The data centre west has 1 reserve instance.");
 
 			register(west, "maps", 4);
 			Http.delete(gone);

@@ -67,7 +67,7 @@ class ScreenshotsIT {
 			for (String view : console.views()) {
 				console.show(view);
 				console.page().waitForTimeout(SETTLED);
-				String name = "%s-%s-%d-%s.png".formatted(view.replace('/', '-'),
+				String name = "%s-%s-%d-%s.png".formatted(view.replaceAll("[/?=]", "-"),
 						look.scheme().name().toLowerCase(Locale.ROOT), look.width(), look.language());
 				console.page().screenshot(new Page.ScreenshotOptions().setFullPage(true).setPath(target.resolve(name)));
 			}

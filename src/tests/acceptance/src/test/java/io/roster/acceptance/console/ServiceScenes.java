@@ -160,8 +160,8 @@ interface ServiceScenes {
 			Http.put(bikesvc().resolve("/api/v1/config/many/changes"), "{\"value\":\"" + i + "\"}");
 		}
 		try (ConsolePage console = open("services/bikesvc/" + place)) {
-			Locator row = console.main().locator("tbody tr");
-			assertThat(row).not().containsText(instance.path("id").asString());
+			Locator row = console.main().locator("tr[data-instance]");
+			assertThat(console.main().locator("tr.details")).not().containsText(instance.path("id").asString());
 			assertThat(row).containsText("by anonymous · a new disk");
 			console.press(row, "Send requests again");
 			console.agree("Send requests again");

@@ -1,0 +1,234 @@
+// The dialog that sets the status of all instances on a host. The server computes its preview.
+
+import { html, nothing, repeat } from '../lib.js';
+import { addMessages, t } from '../i18n.js';
+import { callApi, apiPath } from '../api.js';
+import { redraw } from '../store.js';
+import { openDialog, renderReasonField } from '../dialog.js';
+import { endpointOf, toEndpoint } from '../model.js';
+import { callsTo, describeCallers } from '../calls/reports.js';
+import { renderStatusPill } from './instances.js';
+
+addMessages({
+  en: {
+    'host.drain.do': 'Drain host',
+    'host.drain.title': 'Drain the host {host}?',
+    'host.drain.text': 'Load balancers send its instances no new requests. The instances finish ' +
+      'their open requests, and stay registered. An instance that starts later is not drained.',
+    'host.drain.changed': 'Will be drained: {count}',
+    'host.out.do': 'Take host out of service',
+    'host.out.title': 'Take the host {host} out of service?',
+    'host.out.text': 'Load balancers send its instances no new requests, until an operator ' +
+      'chooses “Send requests again”. An instance that starts later gets requests.',
+    'host.out.changed': 'Will be taken out of service: {count}',
+    'host.up.do': 'Send requests to host again',
+    'host.up.title': 'Send requests to the host {host} again?',
+    'host.up.text': 'Load balancers send requests again to the instances that an operator has ' +
+      'drained.',
+    'host.up.changed': 'Will get requests again: {count}',
+    'host.up.also': 'Include the instances that are out of service',
+    'host.checking': 'Checking what would change …',
+    'host.nopreview': 'The preview failed: {reason}',
+    'host.again': 'Try again',
+    'host.nothing': 'No instance would change.',
+    'host.unchanged': 'Will stay as they are: {count}',
+    'host.unchangeable': 'Cannot be changed: {count}',
+    'host.last': '{count|This service|These services} would have no usable instance left:',
+    'host.force': 'I accept that requests to {names} may fail',
+    'host.outdated': 'Nothing was changed, because more services would now lose their last ' +
+      'instance. Check the list above, and confirm again.',
+    'host.failed': '{changed} {changed|instance was|instances were} changed, but {count} could ' +
+      'not be changed. You can safely try again.',
+    'host.failures': 'Could not be changed: {count}',
+  },
+  zh: {
+    'host.drain.do': '排空主机',
+    'host.drain.title': '排空主机 {host}？',
+    'host.drain.text': '负载均衡不再向该主机上的实例发送新请求，处理中的请求会正常完成，' +
+      '实例仍保持注册。之后启动的实例不会被排空。',
+    'host.drain.changed': '将排空 {count} 个实例',
+    'host.out.do': '摘除主机流量',
+    'host.out.title': '摘除主机 {host} 的流量？',
+    'host.out.text': '负载均衡不再向该主机上的实例发送新请求，直到有人恢复流量。' +
+      '之后启动的实例会正常接收请求。',
+    'host.out.changed': '将摘除 {count} 个实例的流量',
+    'host.up.do': '恢复主机流量',
+    'host.up.title': '恢复主机 {host} 的流量？',
+    'host.up.text': '负载均衡会重新向被操作员排空的实例发送请求。',
+    'host.up.changed': '将恢复 {count} 个实例的流量',
+    'host.up.also': '同时恢复已摘除的实例',
+    'host.checking': '正在检查将发生的变更…',
+    'host.nopreview': '无法预览：{reason}',
+    'host.again': '重试',
+    'host.nothing': '没有需要变更的实例。',
+    'host.unchanged': '{count} 个实例保持不变',
+    'host.unchangeable': '{count} 个实例无法变更',
+    'host.last': '以下服务将没有任何可用实例：',
+    'host.force': '我已知晓对 {names} 的请求可能失败',
+    'host.outdated': '未做更改：现在有更多服务会失去最后一个实例。请检查上面的列表后再次确认。',
+    'host.failed': '已变更 {changed} 个实例，另有 {count} 个变更失败。可以放心重试。',
+    'host.failures': '{count} 个实例变更失败',
+  },
+});
+
+/** Drains of hosts take turns in the server, so a request may wait for others. */
+const TIMEOUT_MS = 90_000;
+
+/**
+ * Shows what a change of a host would do, asks for confirmation, and then makes the change.
+ * @param key 'drain', 'out' or 'up'
+ */
+export function askHostChange(host, key) {
+  const change = { host, key, outOfService: key === 'out', result: null, error: null };
+  loadPreview(change);
+  openDialog({
+    title: t(`host.${key}.title`, { host }),
+    text: t(`host.${key}.text`),
+    confirm: t(`host.${key}.do`),
+    danger: key !== 'up',
+    wait: TIMEOUT_MS,
+    content: () => renderContent(change),
+    canConfirm: () => change.result?.instances.some(needsChange) ?? false,
+    action: ({ reason, force }) => apply(change, reason, force !== undefined),
+  });
+}
+
+const needsChange = ({ outcome }) => outcome !== 'UNCHANGED';
+
+function withOutcome(result, outcome) {
+  return result.instances.filter((each) => each.outcome === outcome);
+}
+
+function send({ host, key, outOfService }, { force, ...fields }) {
+  if (key === 'up') {
+    return callApi('POST', apiPath`hosts/${host}/undrain`, { body: { ...fields, outOfService } });
+  }
+  const body = { ...fields, outOfService, force };
+  return callApi('POST', apiPath`hosts/${host}/drain`, { body });
+}
+
+/** Without force, the server would refuse to preview the loss of a last instance. */
+const requestPreview = (change) => send(change, { dryRun: true, force: true });
+
+async function loadPreview(change) {
+  const request = requestPreview(change);
+  Object.assign(change, { request, result: null, error: null });
+  redraw();
+  const answer = await request.then(
+    (result) => ({ result }),
+    (error) => ({ error }),
+  );
+  if (change.request === request) {
+    Object.assign(change, answer);
+    redraw();
+  }
+}
+
+async function apply(change, reason, force) {
+  if (force) {
+    await checkAcceptedLosses(change);
+  }
+  try {
+    change.result = await send(change, { reason, force });
+  } catch (error) {
+    if (error.problem?.type !== 'urn:roster:problem:last-instances') {
+      throw error;
+    }
+    await loadPreview(change);
+    throw new Error(t('host.outdated'), { cause: error });
+  }
+  const count = withOutcome(change.result, 'FAILED').length;
+  if (count > 0) {
+    const changed = withOutcome(change.result, 'CHANGED').length;
+    throw new Error(t('host.failed', { changed, count }));
+  }
+}
+
+/** Force covers all services, but the operator has accepted only those in the preview. */
+async function checkAcceptedLosses(change) {
+  const accepted = change.result.lastOf;
+  change.result = await requestPreview(change);
+  if (change.result.lastOf.some((service) => !accepted.includes(service))) {
+    throw new Error(t('host.outdated'));
+  }
+}
+
+function renderContent(change) {
+  const isUndrain = change.key === 'up';
+  return html`${isUndrain ? renderOutOfServiceSwitch(change) : nothing}
+    <div class="host-preview" aria-live="polite">${renderResult(change)}</div>
+    ${renderReasonField(!isUndrain)}`;
+}
+
+function renderOutOfServiceSwitch(change) {
+  const onChange = ({ target }) => {
+    change.outOfService = target.checked;
+    loadPreview(change);
+  };
+  return html`<label><input type="checkbox" @change=${onChange} />${t('host.up.also')}</label>`;
+}
+
+function renderResult(change) {
+  const { key, result, error } = change;
+  if (error) {
+    return html`<p class="note bad" role="alert">
+      ${t('host.nopreview', { reason: error.message })}
+      <button type="button" class="small quiet" @click=${() => loadPreview(change)}>
+        ${t('host.again')}
+      </button>
+    </p>`;
+  }
+  if (!result) {
+    return html`<p class="soft reading">${t('host.checking')}</p>`;
+  }
+  if (!result.dryRun) {
+    return html`${renderLastInstances(result)}${renderGroup('host.failures', result, 'FAILED')}`;
+  }
+  const nothingNote = html`<p class="note">${t('host.nothing')}</p>`;
+  return html`${renderLastInstances(result)}
+  ${result.instances.some(needsChange) ? nothing : nothingNote}
+  ${renderGroup('host.unchangeable', result, 'FAILED')}
+  ${renderGroup(`host.${key}.changed`, result, 'CHANGED')}
+  ${renderGroup('host.unchanged', result, 'UNCHANGED')}`;
+}
+
+function renderLastInstances({ lastOf }) {
+  if (lastOf.length === 0) {
+    return nothing;
+  }
+  const renderService = (service) => {
+    const callers = callsTo(service).length > 0 ? describeCallers(service) : nothing;
+    return html`<li><strong>${service}</strong> <small>${callers}</small></li>`;
+  };
+  const renderForceBox = (names) =>
+    html`<label>
+      <input type="checkbox" name="force" required />${t('host.force', { names })}
+    </label>`;
+  // The names are the key of the box, so that other services get a new box without a tick.
+  const forceBox = repeat([lastOf.join(t('list.and'))], (names) => names, renderForceBox);
+  return html`<div class="note bad last-instances">
+    ${t('host.last', { count: lastOf.length })}
+    <ul>
+      ${lastOf.map(renderService)}
+    </ul>
+    ${forceBox}
+  </div>`;
+}
+
+function renderGroup(headingKey, result, outcome) {
+  const entries = withOutcome(result, outcome);
+  if (entries.length === 0) {
+    return nothing;
+  }
+  const heading = t(headingKey, { count: entries.length });
+  const renderEntry = ({ instance, problem }) =>
+    html`<li>
+      <strong>${instance.name}</strong> <code>${endpointOf(instance)}</code>
+      ${instance.status === 'UP' ? nothing : renderStatusPill(toEndpoint(instance))}
+      ${problem ? html`<small>${problem}</small>` : nothing}
+    </li>`;
+  return html`<h3>${heading}</h3>
+    <ul tabindex="0" aria-label=${heading}>
+      ${entries.map(renderEntry)}
+    </ul>`;
+}

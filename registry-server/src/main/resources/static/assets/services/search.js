@@ -1,0 +1,140 @@
+// Finds instances by host, address and metadata, among those that the stream has delivered.
+
+import { endpointOf, liveData, toEndpoint } from '../model.js';
+
+/** The texts that a search needs, by instance. The stream replaces an instance that changes. */
+const textsByInstance = new WeakMap();
+
+/**
+ * Returns the one spelling of a host. As in the server, case, brackets, a final dot and the
+ * notation of an IPv6 address do not matter.
+ */
+export function normalizeHost(address) {
+  const host = address
+    .trim()
+    .toLowerCase()
+    .replace(/^\[(.*)\]$|\.$/, '$1');
+  const isIpv6 = host.includes(':') && URL.canParse(`http://[${host}]`);
+  return isIpv6 ? new URL(`http://[${host}]`).hostname.slice(1, -1) : host;
+}
+
+/** Returns the host of an instance, or null if it has no address or is a copy of a foreign one. */
+export function hostOf({ address, registeredBy }) {
+  return address && registeredBy !== 'import' ? normalizeHost(address) : null;
+}
+
+/** Returns the metadata of an instance as an array of 'key=value'. */
+export function metadataOf(instance) {
+  return Object.entries(instance?.metadata ?? {}).map(([key, value]) => key + '=' + value);
+}
+
+export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean);
+
+/** Pads the numbers, so that 10.0.0.9 sorts before 10.0.0.10. Faster than a collator. */
+const sortKeyOf = (text) => text.replace(/\d+/g, (digits) => digits.padStart(10, '0'));
+
+function sortBy(items, keyOf) {
+  return items
+    .map((item) => ({ item, key: keyOf(item) }))
+    .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
+    .map(({ item }) => item);
+}
+
+/** Sorts endpoints by the numbers in their address and port, and then by the instance id. */
+export function sortByAddress(endpoints) {
+  return sortBy(endpoints, ({ place, instance }) => {
+    if (!instance) {
+      return addressKeyOf(place);
+    }
+    return orderOf(instance);
+  });
+}
+
+/** A blank sorts before all characters of an address, so the instances of a host stay together. */
+const addressKeyOf = (place) => sortKeyOf(place.replace(/:(?=\d+$)/, ' '));
+
+function orderOf(instance) {
+  const texts = textsOf(instance);
+  texts.order ??= addressKeyOf(endpointOf(instance)) + ' ' + instance.id;
+  return texts.order;
+}
+
+function textsOf(instance) {
+  let texts = textsByInstance.get(instance);
+  if (!texts) {
+    texts = {
+      host: hostOf(instance),
+      id: instance.id.toLowerCase(),
+      service: instance.name.toLowerCase(),
+      details: [endpointOf(instance), ...metadataOf(instance)].join('\n').toLowerCase(),
+      order: null,
+    };
+    textsByInstance.set(instance, texts);
+  }
+  return texts;
+}
+
+/** Returns whether each word is part of the address, the id or the metadata of an endpoint. */
+export function endpointMatches({ place, instance }, words) {
+  const { id, details } = instance ? textsOf(instance) : { id: '', details: place.toLowerCase() };
+  return words.every((word) => details.includes(word) || id.includes(word));
+}
+
+function allInstances() {
+  const all = [];
+  liveData.services.forEach((instances) => instances.forEach((instance) => all.push(instance)));
+  return all;
+}
+
+/** Returns the instances on a host, sorted by service and port. */
+export function instancesOnHost(address) {
+  const host = normalizeHost(address);
+  const found = allInstances().filter((instance) => textsOf(instance).host === host);
+  return sortBy(found, (instance) => instance.name + ' ' + orderOf(instance));
+}
+
+/**
+ * Returns the hosts whose address contains the text, as {host, count}, and the matching instances.
+ * If the text is the whole address of a host, that is the exactHost, and only its instances match.
+ */
+export function searchInstances(text) {
+  const words = wordsOf(text);
+  if (words.length === 0) {
+    return { exactHost: null, hosts: [], instances: [] };
+  }
+  const wantedHost = normalizeHost(text);
+  const counts = new Map();
+  const matches = [];
+  for (const instance of allInstances()) {
+    const texts = textsOf(instance);
+    if (wantedHost && texts.host?.includes(wantedHost)) {
+      counts.set(texts.host, (counts.get(texts.host) ?? 0) + 1);
+    }
+    if (matchesSearch(texts, words)) {
+      matches.push(instance);
+    }
+  }
+  const hosts = [...counts].map(([host, count]) => ({ host, count }));
+  const exactHost = counts.has(wantedHost) ? wantedHost : null;
+  return {
+    exactHost,
+    hosts: sortBy(hosts, ({ host }) => (host === exactHost ? '' : sortKeyOf(host))),
+    instances: sortBy(exactHost ? instancesOnHost(exactHost) : matches, orderOf),
+  };
+}
+
+/** The name of a service only narrows a search. Alone, it finds the service and no instances. */
+function matchesSearch({ id, service, details }, words) {
+  const isInInstance = (word) => details.includes(word) || id === word;
+  const isInInstanceOrService = (word) => isInInstance(word) || service.includes(word);
+  return words.some(isInInstance) && words.every(isInInstanceOrService);
+}
+
+/** Converts instances of any services to the rows of a table. */
+export function rowsOf(instances) {
+  return instances.map((instance) => ({
+    ...toEndpoint(instance),
+    service: instance.name,
+    key: instance.path,
+  }));
+}
