@@ -24,6 +24,8 @@
     <benchmark.members>1,3</benchmark.members>
     <!-- From 1 to 10: multiplies the sizes of the parts, and divides their repetitions (class Factor). -->
     <benchmark.factor>1</benchmark.factor>
+    <!-- For the part "console": the jar of another build of registry-server, to compare the first paint with. -->
+    <benchmark.console.peer/>
     <!-- For the part "mutex": the path of etcd, or its name on the PATH. -->
     <benchmark.etcd>etcd</benchmark.etcd>
     <!-- true: only the five main loads, with LockClient, REST, Curator and etcd, in about ten minutes for each ensemble. -->
@@ -203,6 +205,7 @@
                 <argument>-Xmx${benchmark.factor}g</argument>
                 <argument>-Dconsole.browser=${console.browser}</argument>
                 <argument>-Dbenchmark.factor=${benchmark.factor}</argument>
+                <argument>-Dbenchmark.console.peer=${benchmark.console.peer}</argument>
                 <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
                 <argument>-Dbenchmark.mutex.short=${benchmark.mutex.short}</argument>
                 <argument>-Dbenchmark.sick.seconds=${benchmark.sick.seconds}</argument>

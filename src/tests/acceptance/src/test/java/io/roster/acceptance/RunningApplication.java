@@ -175,9 +175,22 @@ public final class RunningApplication implements AutoCloseable {
 	 * @return the process
 	 */
 	public static RunningApplication launchWithHeap(String module, String heap, Path folder, String... properties) {
+		return launchWithHeap(module, Repository.jar(module), heap, folder, properties);
+	}
+
+	/**
+	 * The same with the module's jar from any build.
+	 * @param module the module's folder
+	 * @param jar the executable jar
+	 * @param heap as {@code -Xmx} takes it
+	 * @param folder where its log goes
+	 * @param properties more properties, as {@code name=value}
+	 * @return the process
+	 */
+	public static RunningApplication launchWithHeap(String module, Path jar, String heap, Path folder,
+			String... properties) {
 		return start(module, Host.LOOPBACK, FreePorts.next(), folder,
-				java(shippedFlags(module), heap, List.of("-jar", Repository.jar(module).toString())),
-				List.of(properties));
+				java(shippedFlags(module), heap, List.of("-jar", jar.toString())), List.of(properties));
 	}
 
 	/**

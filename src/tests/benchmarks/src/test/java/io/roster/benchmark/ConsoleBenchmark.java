@@ -23,7 +23,11 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * The console in a browser, with 10,000 instances and 1,000 locks, while some of them
  * come and go: how soon each view is there, and the time from frame to frame while one
- * looks and while one scrolls. The browser has no file of the console in its cache.
+ * looks and while one scrolls, and how soon a search shows its results. The browser has
+ * no file of the console in its cache.
+ * <p>
+ * With {@code -Dbenchmark.console.peer=JAR}, the first paint is also compared with that
+ * of another build of registry-server, such as the last release.
  * <p>
  * On a busy machine only the CPU time of the longest task is of use: the browser draws 60
  * frames per second if no task of the page's main thread takes longer than 16 ms.
@@ -50,6 +54,8 @@ final class ConsoleBenchmark {
 
 	private static final int WATCHED_MILLIS = 2_000;
 
+	private static final int KEY_PAUSE_MILLIS = 200;
+
 	private static final int WHEEL_TURNS = 20;
 
 	private static final int WHEEL_PIXELS = 400;
@@ -62,14 +68,15 @@ final class ConsoleBenchmark {
 			new View("services", "services", "tbody tr", 100),
 			new View(String.format(Locale.ROOT, "a service with %,d instances", LARGE), "services/" + Fixtures.SERVICE,
 					"tr[data-instance]", 100),
-			new View("locks", "locks", "tbody tr", 100),
+			new View("a host", "hosts/10.0.3.1", "tr[data-instance]", 1), new View("locks", "locks", "tbody tr", 100),
 			new View("a lock with " + WAITERS + " waiters", "locks/" + QUEUE, ".queue .place", 100),
 			new View("ensemble", "ensemble", ".member", 1),
 			new View("tree", "tree/servers/" + Fixtures.SERVICE + "0000000000", "[role=treeitem]", 200),
 			new View("audit trail", "audit?show=all", "tbody tr", 100));
 
 	/** The addresses of the views that the factor does not enlarge. */
-	private static final Set<String> WITHOUT_SIZE = Set.of("overview?kind=services", "ensemble", "audit?show=all");
+	private static final Set<String> WITHOUT_SIZE = Set.of("overview?kind=services", "hosts/10.0.3.1", "ensemble",
+			"audit?show=all");
 
 	/** What the page sees of itself. */
 	private static final String OBSERVER = """
@@ -80,6 +87,34 @@ final class ConsoleBenchmark {
 				requestAnimationFrame(look);
 			});
 			""";
+
+	/**
+	 * What somebody types, one text after the other. The first one and the last two match
+	 * all instances.
+	 */
+	private static final List<String> SEARCHES = List.of("1", "10.0.3", "10.0.3.1", "service-04 version=0", "zone",
+			"zone=a");
+
+	/**
+	 * Returns the milliseconds from an input to the end of the frame with its results.
+	 * The console draws them in the frame after the address has changed.
+	 */
+	private static final String SEARCH = """
+			(text) => new Promise((resolve, reject) => {
+				const start = performance.now();
+				const finish = () => document.querySelector('tr[data-instance]')
+					? resolve([performance.now() - start]) : reject(new Error('No instance matches ' + text));
+				addEventListener('hashchange', () => requestAnimationFrame(() => setTimeout(finish)), { once: true });
+				const input = document.querySelector('input[type=search]');
+				input.value = text;
+				input.dispatchEvent(new Event('input'));
+			})""";
+
+	private static final String FIRST_PAINT = "[performance.getEntriesByName('first-contentful-paint')[0].startTime]";
+
+	private static final String PEER = System.getProperty("benchmark.console.peer", "");
+
+	private static final int PEER_ROUNDS = 3 * ROUNDS;
 
 	private static final JsonMapper JSON = JsonMapper.builder().build();
 
@@ -118,7 +153,58 @@ final class ConsoleBenchmark {
 						measure(chromium.browser(), server.uri("/"), view).report(this.report, view);
 					}
 				}
+				measureSearch(chromium.browser(), server.uri("/"));
+				if (!PEER.isEmpty()) {
+					compareFirstPaint(chromium.browser(), ensemble, "roster.console.lock-service=" + locks.uri(""));
+				}
 			}
+		}
+	}
+
+	private void measureSearch(Browser browser, URI server) {
+		Samples first = new Samples();
+		Samples later = new Samples();
+		for (int i = 0; i < ROUNDS; i++) {
+			try (ConsolePage console = ConsolePage.open(browser, server).go("services")) {
+				Page page = console.page();
+				page.locator("tbody tr").first().waitFor();
+				page.waitForTimeout(WATCHED_MILLIS);
+				for (String text : SEARCHES) {
+					Samples samples = text.equals(SEARCHES.get(0)) ? first : later;
+					add(samples, page, "(%s)('%s')".formatted(SEARCH, text));
+					page.waitForTimeout(KEY_PAUSE_MILLIS);
+				}
+			}
+		}
+		this.report.row(String.format(Locale.ROOT, "console, a search in %,d instances", INSTANCES),
+				"the first key " + first + "; later keys " + later, "", "");
+	}
+
+	/** Both servers are new, so that they have compiled equally much of their code. */
+	private void compareFirstPaint(Browser browser, String... properties) {
+		try (RunningApplication ours = RunningApplication.launchWithHeap("registry-server", "1g", this.folder,
+				properties);
+				RunningApplication peer = RunningApplication.launchWithHeap("registry-server", Path.of(PEER), "1g",
+						this.folder, properties)) {
+			ours.awaitReady();
+			peer.awaitReady();
+			Samples warmUp = new Samples();
+			Samples ourPaints = new Samples();
+			Samples peerPaints = new Samples();
+			for (int i = -ROUNDS; i < PEER_ROUNDS; i++) {
+				addFirstPaint((i < 0) ? warmUp : ourPaints, browser, ours.uri("/"));
+				addFirstPaint((i < 0) ? warmUp : peerPaints, browser, peer.uri("/"));
+			}
+			this.report.times("console, first paint of the overview", "this build", ourPaints, "the other build",
+					peerPaints);
+		}
+	}
+
+	private static void addFirstPaint(Samples samples, Browser browser, URI server) {
+		try (ConsolePage console = ConsolePage.open(browser, server).go("overview")) {
+			console.page().locator(".overview-card .figures").first().waitFor();
+			console.page().waitForFunction("() => performance.getEntriesByName('first-contentful-paint').length");
+			add(samples, console.page(), FIRST_PAINT);
 		}
 	}
 
@@ -144,7 +230,7 @@ final class ConsoleBenchmark {
 				page.addInitScript(OBSERVER.formatted(view.data(), view.count()));
 				console.go(view.address());
 				page.waitForFunction("() => seen.data !== null");
-				add(seen.paint(), page, "[performance.getEntriesByName('first-contentful-paint')[0].startTime]");
+				add(seen.paint(), page, FIRST_PAINT);
 				add(seen.data(), page, "[seen.data]");
 				browser.startTracing(page, new Browser.StartTracingOptions().setCategories(TRACED));
 				frames(seen.watched(), page, () -> page.waitForTimeout(WATCHED_MILLIS));
