@@ -25,7 +25,7 @@ class ArgumentsTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "status", "events", "services", "drain", "undrain", "lock", "locks", "revoke", "config",
-			"config set", "backup", "restore", "teams", "teams add", "doctor", "completion", "manual" })
+			"config set", "config undo", "backup", "restore", "teams", "teams add", "doctor", "completion", "manual" })
 	void eachCommandHasAHelp(String command) {
 		assertThat(this.server.run((command + " --help").split(" ")).lines()).first()
 			.asString()
@@ -39,6 +39,19 @@ class ArgumentsTests {
 			services --colour                    | --colour
 			services one two                     | two
 			drain bikesvc                        | INSTANCE
+			undrain                              | SERVICE
+			drain bikesvc --host a               | either SERVICE and INSTANCE, or --host
+			undrain bikesvc a --host a           | either SERVICE and INSTANCE, or --host
+			drain bikesvc a --dry-run            | --dry-run works only with --host
+			drain bikesvc a --force              | --force works only with --host
+			undrain bikesvc a --dry-run          | --dry-run works only with --host
+			undrain bikesvc a --out-of-service   | --out-of-service works only with --host
+			drain --host=                        | --host needs an address
+			drain --host ..                      | --host needs an address
+			drain --host a --host b              | only once
+			services bikesvc --host a            | either SERVICE or --host
+			services --host a --watch            | --watch does not work with --host
+			config undo bikesvc price            | roster config revert
 			revoke invoices                      | --why
 			config                               | subcommand
 			config set bikesvc price             | VALUE
@@ -70,7 +83,8 @@ class ArgumentsTests {
 
 	@Test
 	void theCompletionHasCommandsAndOptions() {
-		assertThat(String.join("\n", this.server.run("completion").lines())).contains("undrain", "--key-file", "--ttl");
+		assertThat(String.join("\n", this.server.run("completion").lines())).contains("undrain", "--key-file", "--ttl",
+				"--host", "undo");
 	}
 
 	@Test

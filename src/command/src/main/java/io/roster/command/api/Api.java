@@ -311,7 +311,32 @@ public final class Api {
 		 * that the server has received no data from ZooKeeper since it started.
 		 */
 		public boolean isNotReadYet() {
-			return "urn:roster:problem:not-read-yet".equals(parseBody().getString("type"));
+			return isProblem("not-read-yet");
+		}
+
+		/**
+		 * Returns whether the response is the problem with the given name, such as
+		 * {@code not-found}.
+		 */
+		public boolean isProblem(String name) {
+			return this.status >= HttpURLConnection.HTTP_BAD_REQUEST
+					&& ("urn:roster:problem:" + name).equals(problem().getString("type"));
+		}
+
+		/** Returns the fields of an error response, which may have no body. */
+		public JsonObject problem() {
+			return this.body.isEmpty() ? new JsonObject() : parseBody();
+		}
+
+		/**
+		 * Returns this response, or fails with the given message if the server does not
+		 * have the requested route, because it is of an earlier release.
+		 */
+		public Response requireSupported(String message) {
+			if (isProblem("not-found") || isProblem("method-not-allowed")) {
+				throw new Failure(Failure.REFUSED, message);
+			}
+			return this;
 		}
 
 		/**

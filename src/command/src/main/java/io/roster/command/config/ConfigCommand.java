@@ -22,7 +22,8 @@ import picocli.CommandLine.Parameters;
  * applications.
  */
 @Command(name = "config", synopsisSubcommandLabel = "COMMAND",
-		subcommands = { ConfigImportCommand.class, ConfigApplyCommand.class, ConfigExportCommand.class },
+		subcommands = { ConfigImportCommand.class, ConfigApplyCommand.class, ConfigExportCommand.class,
+				ConfigUndoCommand.class },
 		description = "Show and change the configuration of applications. 'application' stands for all of them.")
 public final class ConfigCommand extends Subcommand {
 
@@ -137,12 +138,16 @@ public final class ConfigCommand extends Subcommand {
 	}
 
 	/**
-	 * Prints each version of a property with its value, time, author and reason. Returns
-	 * 0, or 69 if the data is stale and {@code --json} is not set.
+	 * Prints the steps of an application, or each version of a property, with time,
+	 * author and reason. Returns 0, or 69 if the data is stale and {@code --json} is not
+	 * set.
 	 */
-	@Command(description = "Show the old values of a property, the latest first.")
+	@Command(description = "Show the steps of an application, or the old values of a property, the latest first.")
 	int history(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
-			@Parameters(paramLabel = "KEY", description = KEY) String key) {
+			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
+		if (key == null) {
+			return printSteps(application);
+		}
 		JsonObject found = readVersions(createApi(), application, key).requireSuccess();
 		terminal().printJson(found);
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("VERSION", "VALUE", "SINCE", "BY", "WHY")));
@@ -152,6 +157,19 @@ public final class ConfigCommand extends Subcommand {
 					version.getString("by", ""), version.getString("reason", "")));
 		}
 		terminal().printTable(rows);
+		return exitCodeAfter(found, terminal().isJson);
+	}
+
+	private int printSteps(String application) {
+		Api.Response response = createApi().read(Api.path("/config/%s/history/steps?limit=1000", application))
+			.requireSupported("this server cannot list steps. Upgrade registry-server, or name a KEY");
+		JsonObject found = response.requireSuccess();
+		if (found.getArray("steps").isEmpty() && !terminal().isJson) {
+			response.requireCurrent();
+			throw new Failure(Failure.REFUSED, application + " has no steps in Roster. See: roster config get");
+		}
+		terminal().printJson(found);
+		ConfigSteps.printTable(found, terminal());
 		return exitCodeAfter(found, terminal().isJson);
 	}
 
@@ -170,6 +188,13 @@ public final class ConfigCommand extends Subcommand {
 		Api api = createApi();
 		List<JsonObject> versions = Api.entries(readVersions(api, application, key).requireCurrent(), "versions");
 		JsonObject wanted = findVersion(versions, version);
+		if (version == null && versions.size() == 1) {
+			throw new Failure(Failure.REFUSED,
+					("there is no such version, because %2$s has no earlier value. "
+							+ "To undo the whole step that wrote it: roster config undo %1$s %3$s. "
+							+ "To delete only this property: roster config unset %1$s %2$s")
+						.formatted(application, key, versions.get(0).getString("version")));
+		}
 		if (wanted == null) {
 			throw new Failure(Failure.REFUSED,
 					"there is no such version. See: roster config history %s %s".formatted(application, key));

@@ -1,5 +1,6 @@
 package io.roster.command.events;
 
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,6 +16,7 @@ import java.util.concurrent.Callable;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.api.InstanceEvent;
+import io.roster.command.api.Locks;
 import io.roster.command.services.LanesCommand;
 import io.roster.command.subcommand.Subcommand;
 import io.roster.command.terminal.DurationConverter;
@@ -37,6 +39,14 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 	private static final String ZOOKEEPER = "ZooKeeper";
 
 	private static final String SHARE_PREFIX = "share of the lane: ";
+
+	/** The highest limit that servers of all releases accept for a list of changes. */
+	private static final int COMMON_LIMIT = 1_000;
+
+	/** The number of changes that the audit trail can keep. */
+	private static final int TRAIL_LIMIT = 11_000;
+
+	private static final List<String> AREAS = List.of("INSTANCE", "CONFIGURATION", "LANE", "ZNODE");
 
 	@Parameters(arity = "0..1", paramLabel = "NAME",
 			description = "Only the events of this service with its lanes, or of this application or lock.")
@@ -84,7 +94,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		}
 		List<Event> matching = new ArrayList<>();
 		for (Event event : all) {
-			boolean matchesName = name.equals(event.name()) || LanesCommand.laneOf(event.name(), name) != null;
+			boolean matchesName = event.hasName(name) || LanesCommand.laneOf(event.name(), name) != null;
 			boolean changesLaneShare = event.text().startsWith(SHARE_PREFIX) && lanes.contains(event.name());
 			if (matchesName || changesLaneShare) {
 				matching.add(event);
@@ -98,7 +108,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		for (InstanceEvent event : InstanceEvent.read(api, Instant.MIN)) {
 			all.add(new Event(event.at(), event.service(), event.address() + " " + event.text()));
 		}
-		for (JsonObject change : Api.entries(api.get("/changes?limit=1000"), "changes")) {
+		for (JsonObject change : readChanges(api)) {
 			all.add(toChangeEvent(change));
 		}
 		for (JsonObject election : Api.entries(api.get("/ensemble/elections"), "elections")) {
@@ -114,6 +124,27 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		catch (Failure ex) {
 			// The other events require neither the operator role nor a lock service.
 			terminal().printError("revocations are not shown: " + ex.getMessage());
+		}
+		return all;
+	}
+
+	/**
+	 * A few large imports fill the first list. Each area is then read separately, so that
+	 * the imports do not hide the other changes.
+	 */
+	private static List<JsonObject> readChanges(Api api) {
+		List<JsonObject> latest = Api.entries(api.get("/changes?limit=" + COMMON_LIMIT), "changes");
+		if (latest.size() < COMMON_LIMIT) {
+			return latest;
+		}
+		List<JsonObject> all = new ArrayList<>();
+		for (String area : AREAS) {
+			Api.Response response = api.read(Api.path("/changes?area=%s&limit=%s", area, TRAIL_LIMIT));
+			if (response.status() == HttpURLConnection.HTTP_BAD_REQUEST) {
+				// Older servers reject the limit, and keep no further changes.
+				return latest;
+			}
+			all.addAll(Api.entries(response.requireSuccess(), "changes"));
 		}
 		return all;
 	}
@@ -160,7 +191,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		if (entry.isString("reason")) {
 			text += " (" + entry.getString("reason") + ")";
 		}
-		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text);
+		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text, true);
 	}
 
 	private static Event toElectionEvent(JsonObject election) {
@@ -188,12 +219,24 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 				text += ", %d times since %s".formatted(occurrences.size(),
 						Terminal.formatTime(occurrences.get(0).at()));
 			}
-			rows.add(List.of(Terminal.formatTime(last.at()), last.name(), text));
+			rows.add(List.of(Terminal.formatTime(last.at()), last.displayName(), text));
 		}
 		terminal().printTable(rows);
 	}
 
-	private record Event(Instant at, String name, String text) {
+	private record Event(Instant at, String name, String text, boolean isOfLock) {
+
+		Event(Instant at, String name, String text) {
+			this(at, name, text, false);
+		}
+
+		String displayName() {
+			return this.isOfLock ? Locks.displayName(this.name) : this.name;
+		}
+
+		boolean hasName(String wanted) {
+			return this.name.equals(this.isOfLock ? Locks.storedName(wanted) : wanted);
+		}
 
 		JsonObject json() {
 			return JsonObject.builder()

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
+import io.roster.command.api.Locks;
 import io.roster.command.subcommand.Subcommand;
 import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ public final class LocksCommand extends Subcommand implements Callable<Integer> 
 
 	@Override
 	public Integer call() {
-		String path = (this.lock != null) ? Api.path("/lock-service/locks/%s", this.lock) : "/lock-service/locks";
+		String path = (this.lock != null) ? Locks.path(this.lock) : "/lock-service/locks";
 		JsonObject found = createApi().read(path).requireSuccess();
 		terminal().printJson(found);
 		if (this.lock == null) {
@@ -47,7 +48,7 @@ public final class LocksCommand extends Subcommand implements Callable<Integer> 
 		rows.add(List.of("LOCK", "HOLDER", "HELD FOR", "WAITERS", "LONGEST WAIT"));
 		for (JsonObject entry : Api.entries(list, "locks")) {
 			if (!TaskReport.isTask(entry) && entry.getInt("holders") + entry.getInt("waiters") > 0) {
-				rows.add(List.of(entry.getString("name"), entry.getString("holder", "?"),
+				rows.add(List.of(Locks.displayName(entry.getString("name")), entry.getString("holder", "?"),
 						formatDuration(entry, "heldMs"), Integer.toString(entry.getInt("waiters")),
 						formatDuration(entry, "waitingMs")));
 			}
@@ -90,7 +91,7 @@ public final class LocksCommand extends Subcommand implements Callable<Integer> 
 
 	private void printTable(List<List<String>> rows, String ifEmpty) {
 		if (rows.size() == 1) {
-			terminal().print(ifEmpty);
+			terminal().print(Terminal.escape(ifEmpty));
 		}
 		else {
 			terminal().printTable(rows);

@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
+import io.roster.command.api.Locks;
 import io.roster.command.subcommand.Subcommand;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
@@ -65,9 +66,9 @@ public final class RevokeCommand extends Subcommand implements Runnable {
 	private String pathOf(JsonObject queueEntry) {
 		String lease = queueEntry.getString("lease");
 		if (lease != null) {
-			return Api.path("/lock-service/locks/%s/leases/%s", this.lock, lease);
+			return Locks.path(this.lock) + Api.path("/leases/%s", lease);
 		}
-		return Api.path("/lock-service/locks/%s/places/%s", this.lock, queueEntry.getString("node", ""));
+		return Locks.path(this.lock) + Api.path("/places/%s", queueEntry.getString("node", ""));
 	}
 
 	private JsonObject revokeOrRemove(Api api, String path) {
@@ -84,7 +85,8 @@ public final class RevokeCommand extends Subcommand implements Runnable {
 	private void requireInAuditTrail(Api api, String lease) {
 		List<JsonObject> trail = new ArrayList<>();
 		api.readPages(Api.AUDIT_TRAIL, "records", trail::add);
-		if (trail.stream().noneMatch((entry) -> this.lock.equals(entry.getString("lock")) && isNamed(entry, lease))) {
+		String stored = Locks.storedName(this.lock);
+		if (trail.stream().noneMatch((entry) -> stored.equals(entry.getString("lock")) && isNamed(entry, lease))) {
 			throw new Failure(Failure.REFUSED,
 					"the lock %s has no holder or waiter %s. See: roster locks".formatted(this.lock, lease));
 		}
@@ -115,7 +117,7 @@ public final class RevokeCommand extends Subcommand implements Runnable {
 	}
 
 	private JsonObject findQueueEntry(Api api) {
-		JsonObject queue = api.get(Api.path("/lock-service/locks/%s", this.lock));
+		JsonObject queue = api.get(Locks.path(this.lock));
 		List<JsonObject> holders = Api.entries(queue, "holders");
 		String named = this.lease;
 		if (named != null) {

@@ -7,6 +7,7 @@ import java.util.List;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
+import io.roster.command.api.Locks;
 import io.roster.command.terminal.Terminal;
 
 /**
@@ -43,7 +44,9 @@ public record TaskReport(List<Task> tasks, int count) {
 	List<List<String>> table() {
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("TASK", "LAST DUE", "STORED AS"));
-		this.tasks.forEach((task) -> rows.add(List.of(task.name(), Terminal.formatTime(task.due()), task.lock())));
+		for (Task task : this.tasks) {
+			rows.add(List.of(task.name(), Terminal.formatTime(task.due()), Locks.displayName(task.lock())));
+		}
 		return rows;
 	}
 

@@ -1,73 +1,84 @@
 package io.roster.command.services;
 
 import java.util.List;
-import java.util.Map;
 
+import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
-import io.roster.command.api.Instances;
-import io.roster.command.subcommand.Subcommand;
 import io.roster.command.terminal.Failure;
-import io.roster.command.terminal.Terminal;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
- * The {@code roster drain} command, which takes an instance out of service.
+ * The {@code roster drain} command, which takes an instance, or all instances of a host,
+ * out of service.
  */
-@Command(name = "drain",
-		description = "Take an instance out of service. It gets no new requests, and finishes those that it has.",
-		footer = "The status stays until 'roster undrain', or until the process ends.")
-public final class DrainCommand extends Subcommand implements Runnable {
-
-	@Parameters(index = "0", paramLabel = "SERVICE", description = "The name of the service.")
-	String service = "";
-
-	@Parameters(index = "1", paramLabel = "INSTANCE", description = "The address or the id of the instance.")
-	String instance = "";
-
-	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
-	@Nullable String why;
+@Command(name = "drain", customSynopsis = "roster drain [OPTIONS] (SERVICE INSTANCE | --host HOST)",
+		description = "Take an instance, or all instances of a host, out of service. "
+				+ "They get no new requests, and finish those that they have.",
+		footer = { "", "The status stays until 'roster undrain', or until the process ends.", "",
+				"--host leaves instances alone that are not UP. It changes nothing if a service would have no usable "
+						+ "instance left. Then, or if an instance cannot be changed, the exit code is 1. "
+						+ "It is safe to repeat the command." })
+public final class DrainCommand extends StatusChangeCommand {
 
 	@Option(names = "--out-of-service",
 			description = "The process keeps running: do not record its end as a normal stop.")
 	boolean staysRunning;
 
+	@Option(names = "--force", description = "With --host: also drain the last usable instances of a service.")
+	boolean force;
+
 	@Override
-	public void run() {
-		String status = this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING";
-		setStatus(this, this.service, this.instance, status, this.why);
+	String status() {
+		return this.staysRunning ? "OUT_OF_SERVICE" : "DRAINING";
 	}
 
-	/**
-	 * Sets the status of the instance with the given id or address, and prints the
-	 * result. If this takes the service's last available instance out of service, the
-	 * text output has a warning that names the callers.
-	 * @throws Failure if not exactly one instance matches, or if the instance's own
-	 * status or health check overrides the new status
-	 */
-	static void setStatus(Subcommand command, String service, String instance, String status, @Nullable String why) {
-		Api api = command.createApi();
-		List<JsonObject> instances = Api.entries(api.get(Api.path("/services/%s", service)), "instances");
-		JsonObject found = Instances.find(instances, service, instance);
-		Map<String, String> change = (why != null) ? Map.of("status", status, "reason", why) : Map.of("status", status);
-		JsonObject changed = api.change("PATCH", Api.path("/services/%s/instances/%s", service, found.getString("id")),
-				change);
-		String text = "%s %s is %s.".formatted(service, Instances.address(found), changed.getString("status"));
-		Terminal terminal = command.terminal();
-		terminal.printJson(changed);
-		if (!status.equals(changed.getString("status"))) {
-			throw new Failure(Failure.REFUSED,
-					text + " Its own status or its health check keeps it from being " + status);
+	@Override
+	List<String> hostOptions() {
+		return List.of("--dry-run", "--force");
+	}
+
+	@Override
+	void changeHost(Host host) {
+		JsonObject body = createHostRequest(this.staysRunning);
+		// The server lists the instances of a drain that it would refuse only with force.
+		body.put("force", this.force || this.dryRun);
+		Api.Response response = host.change(createApi(), "drain", body);
+		if (response.isProblem("last-instances")) {
+			HostReport refusal = toRefusal(host, response.problem().getArray("services"));
+			terminal().printJson(refusal.json());
+			throw lastInstancesFailure(refusal);
 		}
-		terminal.print(Terminal.escape(text));
-		boolean wasLast = instances.stream().filter(Instances::isUp).toList().equals(List.of(found));
-		if (wasLast && !status.equals("UP") && !terminal.isJson) {
-			String callers = CallOverview.read(api, service).calledBy(service);
-			terminal.print(terminal.yellow("It was the last instance that was up. " + Terminal.escape(callers)));
+		HostReport report = new HostReport(response.requireSuccess());
+		report.print(terminal());
+		if (!report.lastOf().isEmpty()) {
+			if (!this.force) {
+				throw lastInstancesFailure(report);
+			}
+			String verb = this.dryRun ? "would have" : "have";
+			terminal().printError("warning: these services %s no usable instance: %s".formatted(verb,
+					String.join(", ", report.lastOf())));
 		}
+		report.requireNoFailures(terminal());
+	}
+
+	/** Programs get the services in the same field as after a forced drain. */
+	private HostReport toRefusal(Host host, JsonArray services) {
+		JsonObject json = new JsonObject();
+		json.put("host", host.address());
+		json.put("dryRun", this.dryRun);
+		json.put("status", status());
+		json.put("lastOf", services);
+		json.put("instances", new JsonArray());
+		return new HostReport(json);
+	}
+
+	private Failure lastInstancesFailure(HostReport report) {
+		String result = this.dryRun ? "the drain would be refused" : "nothing was changed";
+		return new Failure(Failure.REFUSED,
+				"%s, because these services would have no usable instance: %s. If that is intended, add --force"
+					.formatted(result, String.join(", ", report.lastOf())));
 	}
 
 }

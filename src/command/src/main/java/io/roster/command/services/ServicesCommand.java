@@ -3,6 +3,7 @@ package io.roster.command.services;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -17,23 +18,34 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The {@code roster services} command, which lists the services or the instances of one
- * service.
+ * The {@code roster services} command, which lists the services, or the instances of one
+ * service or host.
  */
-@Command(name = "services", description = "List the services, or the instances, callers and lanes of one.",
-		footer = "An unknown service gives the exit code 1. With --json or --watch, it has an empty list.")
+@Command(name = "services",
+		description = "List the services, the instances, callers and lanes of one, or the instances of a host.",
+		footer = "An unknown service gives the exit code 1. With --json or --watch, it has an empty list. "
+				+ "A host without instances always gives the exit code 1.")
 public final class ServicesCommand extends Subcommand implements Callable<Integer> {
 
 	private static final long POLL_INTERVAL_MS = 1_000;
 
+	private static final List<String> INSTANCE_HEADINGS = List.of("ADDRESS", "STATUS", "SINCE", "ID");
+
 	@Parameters(arity = "0..1", paramLabel = "SERVICE", description = "The name of a service.")
 	@Nullable String service;
+
+	@Option(names = "--host", paramLabel = "HOST",
+			description = "List the instances with this address, of all services and lanes.")
+	@Nullable String host;
 
 	@Option(names = { "-w", "--watch" }, description = "Show each change, until Ctrl-C.")
 	boolean watch;
 
 	@Override
 	public Integer call() throws InterruptedException {
+		if (this.host != null) {
+			return showHost(new Host(this.host));
+		}
 		Api api = createApi();
 		Listing shown = readListing(api, "");
 		boolean rejectsUnknownService = !this.watch && !terminal().isJson;
@@ -61,6 +73,35 @@ public final class ServicesCommand extends Subcommand implements Callable<Intege
 		}
 		// The JSON output marks stale data with a field instead of the exit code.
 		return (shown.isStale() && !terminal().isJson) ? Failure.UNAVAILABLE : 0;
+	}
+
+	private int showHost(Host host) {
+		if (this.service != null) {
+			throw usageError("name either SERVICE or --host");
+		}
+		if (this.watch) {
+			throw usageError("--watch does not work with --host");
+		}
+		JsonObject list = host.read(createApi()).requireSuccess();
+		List<JsonObject> instances = Api.entries(list, "instances");
+		MetadataColumns metadata = MetadataColumns.of(instances);
+		List<List<String>> rows = new ArrayList<>();
+		rows.add(join(List.of("SERVICE"), INSTANCE_HEADINGS, metadata.headings()));
+		for (JsonObject instance : instances) {
+			rows.add(join(List.of(instance.getString("name")), instanceCells(instance), metadata.cells(instance)));
+		}
+		terminal().printJson(list);
+		terminal().printTable(rows);
+		return exitCodeAfter(list, terminal().isJson);
+	}
+
+	private static List<String> instanceCells(JsonObject instance) {
+		return List.of(Instances.address(instance), formatStatus(instance),
+				Terminal.formatTime(instance.getString("registeredAt")), instance.getString("id"));
+	}
+
+	private static List<String> join(List<String> left, List<String> middle, List<String> right) {
+		return Stream.of(left, middle, right).flatMap(List::stream).toList();
 	}
 
 	private Listing readListing(Api api, String query) {
@@ -94,12 +135,13 @@ public final class ServicesCommand extends Subcommand implements Callable<Intege
 		boolean isCalled = calls.isCalled(service);
 		List<List<String>> rows = new ArrayList<>();
 		String callersHeading = isCalled ? "CALLERS" : "";
-		rows.add(List.of("ADDRESS", "STATUS", "SINCE", "ID", callersHeading));
-		for (JsonObject instance : ValueUsage.objects(list, "instances")) {
+		List<JsonObject> instances = AddressOrder.sorted(ValueUsage.objects(list, "instances"));
+		MetadataColumns metadata = MetadataColumns.of(instances);
+		rows.add(join(INSTANCE_HEADINGS, metadata.headings(), List.of(callersHeading)));
+		for (JsonObject instance : instances) {
 			String address = Instances.address(instance);
 			String ejection = isCalled ? calls.describeEjection(service, address) : "";
-			rows.add(List.of(address, formatStatus(instance), Terminal.formatTime(instance.getString("registeredAt")),
-					instance.getString("id"), ejection));
+			rows.add(join(instanceCells(instance), metadata.cells(instance), List.of(ejection)));
 		}
 		List<String> notes = new ArrayList<>(List.of(""));
 		calls.failingServices().forEach((problem) -> notes.addAll(problem.lines()));

@@ -1,30 +1,46 @@
 package io.roster.command.services;
 
-import io.roster.command.subcommand.Subcommand;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.Parameters;
 
 /**
- * The {@code roster undrain} command, which puts an instance back into service.
+ * The {@code roster undrain} command, which puts an instance, or the drained instances of
+ * a host, back into service.
  */
-@Command(name = "undrain", description = "Put an instance back into service.")
-public final class UndrainCommand extends Subcommand implements Runnable {
+@Command(name = "undrain", customSynopsis = "roster undrain [OPTIONS] (SERVICE INSTANCE | --host HOST)",
+		description = "Put an instance, or the drained instances of a host, back into service.",
+		footer = { "", "--host changes only a status that an operator has set. If an instance cannot be changed, "
+				+ "the exit code is 1. It is safe to repeat the command." })
+public final class UndrainCommand extends StatusChangeCommand {
 
-	@Parameters(index = "0", paramLabel = "SERVICE", description = "The name of the service.")
-	String service = "";
+	@Option(names = "--out-of-service", description = "With --host: also bring back instances that are OUT_OF_SERVICE.")
+	boolean includesOutOfService;
 
-	@Parameters(index = "1", paramLabel = "INSTANCE", description = "The address or the id of the instance.")
-	String instance = "";
-
-	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the change log.")
-	@Nullable String why;
-
-	/** Fails if the instance's own status or health check keeps it out of service. */
 	@Override
-	public void run() {
-		DrainCommand.setStatus(this, this.service, this.instance, "UP", this.why);
+	String status() {
+		return "UP";
+	}
+
+	@Override
+	List<String> hostOptions() {
+		return List.of("--dry-run", "--out-of-service");
+	}
+
+	@Override
+	void changeHost(Host host) {
+		JsonObject body = createHostRequest(this.includesOutOfService);
+		HostReport report = new HostReport(host.change(createApi(), "undrain", body).requireSuccess());
+		report.print(terminal());
+		int left = report.countLeftOutOfService();
+		if (left > 0 && !this.includesOutOfService) {
+			terminal().print("To bring back the %s with the status OUT_OF_SERVICE, add --out-of-service."
+				.formatted(Terminal.formatCount(left, "instance")));
+		}
+		report.requireNoFailures(terminal());
 	}
 
 }

@@ -6,6 +6,7 @@ import io.roster.command.api.ServerOptions;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /**
@@ -35,6 +36,19 @@ public abstract class Subcommand {
 
 	public Terminal terminal() {
 		return roster().terminal();
+	}
+
+	/** Returns whether the command line has the option with the given name. */
+	protected boolean hasOption(String name) {
+		return this.spec.commandLine().getParseResult().hasMatchedOption(name);
+	}
+
+	/**
+	 * Creates the error for a wrong combination of arguments, which is printed with the
+	 * command's synopsis. The message is not escaped.
+	 */
+	protected ParameterException usageError(String message) {
+		return new ParameterException(this.spec.commandLine(), message);
 	}
 
 	/**

@@ -148,6 +148,14 @@ class ConfigCommandTests {
 	}
 
 	@Test
+	void revertOfANewPropertyPointsToUndo() {
+		this.server.answer("GET /config/bikesvc/price/versions", "{'versions':[{'version':'7','value':'3'}]}");
+		this.server.run("config", "revert", "bikesvc", "price")
+			.assertFailed(1, "there is no such version", "roster config undo bikesvc 7",
+					"roster config unset bikesvc price");
+	}
+
+	@Test
 	void anUnknownApplicationExitsWith1() {
 		this.server.answer("GET /config/typo", "{'properties':{}}");
 		this.server.run("config", "get", "typo").assertFailed(1, "typo has no properties");

@@ -1,6 +1,7 @@
 package io.roster.command.events;
 
 import java.time.Instant;
+import java.util.Collections;
 
 import io.roster.command.Run;
 import io.roster.command.StubServer;
@@ -63,6 +64,44 @@ class EventsCommandTests {
 				(line) -> assertThat(line).endsWith("maps@gone  a registered"),
 				(line) -> assertThat(line).endsWith("canary     share of the lane: 5% → 20%, by ann"),
 				(line) -> assertThat(line).endsWith("gone       share of the lane: 1% → 0%, by ann"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "job/daily", "job%2Fdaily" })
+	void aLockHasItsSlashesInTheTextOnly(String name) throws Exception {
+		this.server.answer(AUDIT, "{'records':[{'at':'%s','change':'REVOKED','lock':'%s','owner':'ann'}]}"
+			.formatted(Instant.now(), "job%2Fdaily"));
+		assertThat(this.server.run("events", name).lines()).last().asString().endsWith("job/daily  holder ann revoked");
+		assertThat(this.server.run("events", name, "--json").json().getArray("events").getObject(0))
+			.containsEntry("name", "job%2Fdaily");
+	}
+
+	@Test
+	void largeImportsDoNotHideADrain() throws Exception {
+		String imports = answerWithLargeImports();
+		this.server.answer("GET /changes?area=CONFIGURATION&limit=11000", imports);
+		this.server.answer("GET /changes?area=LANE&limit=11000", "{'changes':[]}");
+		this.server.answer("GET /changes?area=ZNODE&limit=11000", "{'changes':[]}");
+		this.server.answer("GET /changes?area=INSTANCE&limit=11000", """
+				{'changes':[{'at':'%s','area':'INSTANCE','name':'maps','endpoint':'a:80','detail':'DRAINING',
+				'by':'ann','reason':'new disk'}]}""".formatted(Instant.now()));
+		assertThat(this.server.run("events", "maps").out()).contains("a:80 set to DRAINING, by ann (new disk)");
+		assertThat(this.server.run("events", "--json").json().getArray("events")).hasSize(1_001);
+	}
+
+	@Test
+	void anEarlierServerShowsItsLatestChangesOnce() throws Exception {
+		answerWithLargeImports();
+		this.server.answer("GET /changes?area=INSTANCE&limit=11000", 400, "{'detail':'The limit is 1000.'}");
+		assertThat(this.server.run("events", "--json").json().getArray("events")).hasSize(1_000);
+	}
+
+	private String answerWithLargeImports() {
+		String change = "{'at':'%s','area':'CONFIGURATION','name':'shop','detail':'a','value':'1','by':'ann'}"
+			.formatted(Instant.now());
+		String changes = "{'changes':[" + String.join(",", Collections.nCopies(1_000, change)) + "]}";
+		this.server.answer("GET /changes?limit=1000", changes);
+		return changes;
 	}
 
 	@Test

@@ -17,7 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** The commands {@code locks} and {@code revoke}. */
 class LockCommandsTests {
 
-	private static final String LOCK = "/lock-service/locks/invoices%2F7%20a";
+	private static final String LOCK = "/lock-service/locks/invoices%252F7%20a";
 
 	private static final String NAME = "invoices/7 a";
 
@@ -38,6 +38,21 @@ class LockCommandsTests {
 				{'name':'free','holders':0,'waiters':0}]}""");
 		assertThat(this.server.run("locks").lines()).containsExactly("LOCK  HOLDER  HELD FOR  WAITERS  LONGEST WAIT",
 				"a     ann     5s        2        3s");
+	}
+
+	@Test
+	void aNameHasItsSlashesInTheTextOnly() throws Exception {
+		this.server.answer("GET /lock-service/locks",
+				"{'locks':[{'name':'job%2Fcart%2F%1B%2f\\u001b','holders':1,'waiters':0}]}");
+		assertThat(this.server.run("locks").lines().get(1)).startsWith("job/cart/%1B%2f\\u001b ");
+		assertThat(this.server.run("locks", "--json").json().getArray("locks").getObject(0)).containsEntry("name",
+				"job%2Fcart%2F%1B%2f\u001b");
+	}
+
+	@Test
+	void bothFormsOfANameAreTheSameLock() {
+		assertThat(this.server.run("locks", "invoices%2F7 a").lines())
+			.isEqualTo(this.server.run("locks", NAME).lines());
 	}
 
 	@Test
@@ -99,7 +114,7 @@ class LockCommandsTests {
 	void aRevocationCanBeRepeated() {
 		this.server.answer("GET " + LOCK, "{'holders':[],'waiters':[]}");
 		this.server.answer("POST " + LOCK + "/leases/l1/revoke", "{'state':'GONE'}");
-		this.server.answer("GET /lock-service/audit?after=0", audit(NAME));
+		this.server.answer("GET /lock-service/audit?after=0", audit("invoices%2F7 a"));
 		assertThat(this.server.run("revoke", NAME, "l1", "--why", "test").lines())
 			.containsExactly("It had already ended.");
 	}

@@ -50,6 +50,31 @@ class ServiceCommandsTests {
 	}
 
 	@Test
+	void instancesAreSortedByTheNumbersOfTheirAddressesInTheTextOnly() throws Exception {
+		this.server.answer("GET /services/bikesvc", """
+				{'instances':[{'id':'none'},{'id':'a','address':'fd00::10','port':1},
+				{'id':'b','address':'fd00::a','port':1},{'id':'c','address':'no:ip','port':1},
+				{'id':'d','address':'vm-10','port':1},{'id':'e','address':'VM-9','port':1},
+				{'id':'f','address':'10.0.0.10','port':1},{'id':'g','address':'10.0.0.9','port':1000},
+				{'id':'h','address':'10.0.0.9','port':999}]}""".replace("'id'", "'status':'UP','id'"));
+		assertThat(this.server.run("services", "bikesvc").lines()).map((line) -> line.split(" ")[0])
+			.startsWith("ADDRESS", "10.0.0.9:999", "10.0.0.9:1000", "10.0.0.10:1", "VM-9:1", "vm-10:1", "[fd00::a]:1",
+					"[fd00::10]:1", "[no:ip]:1", "none");
+		assertThat(this.server.run("services", "bikesvc", "--json").json().getArray("instances").getObject(0))
+			.containsEntry("id", "none");
+	}
+
+	@Test
+	void zoneAndVersionAreShownIfAnInstanceHasThem() {
+		this.server.answer("GET /services/bikesvc", """
+				{'instances':[{'id':'a','address':'a','port':80,'status':'UP','metadata':{'version':'2.1'}},
+				{'id':'b','address':'b','port':80,'status':'UP','metadata':{'zone':'north','team':'x'}}]}""");
+		assertThat(this.server.run("services", "bikesvc").lines()).startsWith(
+				"ADDRESS  STATUS  SINCE  ID  ZONE   VERSION", "a:80     UP             a          2.1",
+				"b:80     UP             b   north");
+	}
+
+	@Test
 	void aServiceHasItsCallersAndItsLanes() throws Exception {
 		this.server.answer("GET /calls?service=bikesvc", CALLS);
 		this.server.answer("GET /lanes",

@@ -96,6 +96,50 @@ class CommandIT {
 	}
 
 	@Test
+	void aHostIsDrainedUnlessItHasTheLastInstanceOfAService() throws Exception {
+		List<URI> registered = List.of(register("trams", "10.9.0.1"), register("trams", "10.9.0.10"),
+				register("ferries", "10.9.0.1"));
+		try {
+			assertThat(roster("services", "--host", "10.9.0.1").output()).contains("trams", "ferries")
+				.doesNotContain("10.9.0.10");
+			assertThat(roster("drain", "--host", "10.9.0.1")).satisfies((refused) -> {
+				assertThat(refused.code()).isEqualTo(1);
+				assertThat(refused.errors()).contains("no usable instance: ferries.");
+			});
+			assertThat(roster("drain", "--host", "10.9.0.1", "--force", "--why", "patch day").output())
+				.contains("Set 2 of 2 instances on 10.9.0.1 to DRAINING.");
+			assertThat(roster("undrain", "--host", "10.9.0.1").output()).contains("Set 2 of 2 instances");
+			assertThat(roster("events", "trams").output()).contains("set to DRAINING", "(patch day)");
+		}
+		finally {
+			registered.forEach(Http::delete);
+		}
+	}
+
+	private URI register(String service, String address) {
+		String instances = "/api/v1/services/" + service + "/instances";
+		Http.Answer answer = Http.post(this.server.uri(instances),
+				"{\"address\":\"" + address + "\",\"port\":9001,\"ttl\":\"10m\"}");
+		assertThat(answer.status()).as(answer.body()).isEqualTo(201);
+		return this.server.uri(instances + "/" + answer.json().path("id").asString());
+	}
+
+	@Test
+	void theNameThatTheListShowsFindsTheLock() throws Exception {
+		Process holder = start("lock", "job/cart/daily", "--", "sleep", "1000");
+		try {
+			await().atMost(BOUND).untilAsserted(() -> assertThat(roster("locks").output()).contains("job/cart/daily"));
+			assertThat(roster("locks", "job/cart/daily").output()).contains("holds");
+			assertThat(roster("revoke", "job/cart/daily", "--why", "a test").code()).isZero();
+			assertThat(holder.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
+			assertThat(holder.exitValue()).isEqualTo(74);
+		}
+		finally {
+			holder.destroy();
+		}
+	}
+
+	@Test
 	void aPropertyIsWrittenOnceItsChangeIsShown() throws Exception {
 		assertThat(roster("config", "set", "订单", "ride.price", "3 €", "--dry-run").output())
 			.isEqualTo("+ ride.price=3 €\n");

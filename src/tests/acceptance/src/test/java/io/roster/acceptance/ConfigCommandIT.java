@@ -120,6 +120,22 @@ class ConfigCommandIT {
 			.isEqualTo("\"stops[0]\": \"b\"\n---\nspring.config.activate.on-profile: \"dev\"\n\"stops[0]\": \"c\"\n");
 	}
 
+	@Test
+	void aStepIsUndoneOnceWithAllItsProfiles() throws Exception {
+		this.roster.answering("price: 3\nstops: [a, b]").output("config", "import", "ferry", "-");
+		String before = this.roster.output("config", "export", "ferry");
+		this.roster.answering("price: 4\nstops: [a]\n---\nspring.config.activate.on-profile: dev\nfree: true")
+			.output("config", "import", "ferry", "-", "--why", "summer");
+		String step = this.roster.output("config", "history", "ferry").lines().toList().get(1);
+		assertThat(step).contains("summer", "price", "stops[1] (deleted)", "free in dev");
+
+		String version = step.split(" ")[0];
+		assertThat(this.roster.output("config", "undo", "ferry")).contains("Undo of step " + version,
+				"- price=4\n+ price=3\n", "+ stops[1]=b\n", "ferry,dev:\n- free=true\n", "Written.");
+		assertThat(this.roster.run("config", "undo", "ferry", version).code()).isEqualTo(1);
+		assertThat(this.roster.output("config", "export", "ferry")).isEqualTo(before);
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "yaml", "properties" })
 	void anImportOfAnExportChangesNothing(String format) throws Exception {

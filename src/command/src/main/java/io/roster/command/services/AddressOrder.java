@@ -1,0 +1,69 @@
+package io.roster.command.services;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.util.Comparator;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Locale;
+import java.util.regex.Pattern;
+
+import com.grack.nanojson.JsonObject;
+
+/**
+ * Sorts instances by address and port. Numbers are compared by their value, also within
+ * host names. IPv6 addresses and instances without an address come last.
+ */
+final class AddressOrder {
+
+	private static final Pattern NUMBER = Pattern.compile("\\d+");
+
+	private static final int NUMBER_WIDTH = 20;
+
+	private static final Comparator<Entry> ORDER = Comparator.comparing(Entry::kind)
+		.thenComparing(Entry::text)
+		.thenComparingInt((entry) -> entry.instance().getInt("port"));
+
+	private AddressOrder() {
+	}
+
+	static List<JsonObject> sorted(List<JsonObject> instances) {
+		return instances.stream().map(AddressOrder::toEntry).sorted(ORDER).map(Entry::instance).toList();
+	}
+
+	private static Entry toEntry(JsonObject instance) {
+		String address = instance.getString("address");
+		if (address == null) {
+			return new Entry(Kind.NONE, padNumbers(instance.getString("id")), instance);
+		}
+		if (address.contains(":")) {
+			return new Entry(Kind.IPV6, expandIpv6(address), instance);
+		}
+		return new Entry(Kind.IPV4_OR_NAME, padNumbers(address), instance);
+	}
+
+	private static String padNumbers(String text) {
+		return NUMBER.matcher(text.toLowerCase(Locale.ROOT))
+			.replaceAll((number) -> "0".repeat(Math.max(0, NUMBER_WIDTH - number.group().length())) + number.group());
+	}
+
+	private static String expandIpv6(String address) {
+		try {
+			// With brackets, Java only parses the address, and never asks a name server.
+			return HexFormat.of().formatHex(InetAddress.getByName("[" + address + "]").getAddress());
+		}
+		catch (UnknownHostException | IllegalArgumentException ex) {
+			return address;
+		}
+	}
+
+	private enum Kind {
+
+		IPV4_OR_NAME, IPV6, NONE
+
+	}
+
+	private record Entry(Kind kind, String text, JsonObject instance) {
+	}
+
+}

@@ -1,0 +1,47 @@
+package io.roster.command.services;
+
+import java.net.HttpURLConnection;
+import java.util.Map;
+
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Failure;
+
+/**
+ * The host that {@code --host} names, and the requests for its instances.
+ *
+ * @param address the registered address of the instances, without a port
+ */
+record Host(String address) {
+
+	private static final String UNSUPPORTED = "this server does not support --host. Upgrade registry-server";
+
+	Host {
+		// In a URL, one or two dots would select another resource.
+		if (address.matches("[\\s.]*")) {
+			throw new Failure(Failure.USAGE, "--host needs an address such as 10.1.2.3, but is '" + address + "'");
+		}
+	}
+
+	/** Requests the instances of the host. */
+	Api.Response read(Api api) {
+		String path = Api.path("/hosts/%s", this.address);
+		Api.Response response = api.read(path).requireSupported(UNSUPPORTED);
+		if (response.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+			return response;
+		}
+		// A 404 response does not show whether it is stale, so ask a server that has
+		// current data.
+		api.get(Api.PROBE);
+		return api.read(path).requireSupported(UNSUPPORTED);
+	}
+
+	/**
+	 * Sends a request that changes the instances of the host.
+	 * @param action {@code drain} or {@code undrain}
+	 */
+	Api.Response change(Api api, String action, Map<String, ?> body) {
+		return api.call("POST", Api.path("/hosts/%s/%s", this.address, action), body, Map.of())
+			.requireSupported(UNSUPPORTED);
+	}
+
+}

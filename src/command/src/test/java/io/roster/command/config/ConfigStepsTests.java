@@ -1,0 +1,113 @@
+package io.roster.command.config;
+
+import java.util.Collections;
+import java.util.Map;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.Run;
+import io.roster.command.StubServer;
+import io.roster.command.terminal.Terminal;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The commands {@code config history} without a key, and {@code config undo}. */
+class ConfigStepsTests {
+
+	private static final String STEPS = "GET /config/shop/history/steps?limit=1000";
+
+	private static final String UNDO = "POST /config/shop/history/undo";
+
+	private static final String PREVIEW = """
+			{'application':'shop','step':{'version':'7','at':'2020-01-15T04:00:00Z','by':'ann','reason':'sale\\u001b'},
+			'changes':[{'key':'price','before':'4','value':'3'},{'profile':'dev','key':'new','before':'1'}]}""";
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@BeforeEach
+	void prepare() {
+		String usage = "{'instances':1,'states':[{'state':'IN_USE','count':1}]}";
+		this.server.answer("GET /config/shop", "{'properties':{'price':{'value':'3','usage':" + usage + "}}}");
+		this.server.answer("GET /config/shop%2Cdev", "{'properties':{},'deleted':{'new':" + usage + "}}");
+		this.server.answer("GET /config/shop/history/undo", PREVIEW);
+		this.server.answer(UNDO, "{'version':'9'}");
+	}
+
+	@Test
+	void eachStepIsOneLine() throws Exception {
+		String many = String.join(",", Collections.nCopies(400, "{'key':'a.rather.long.name.of.a.key'}"));
+		this.server.answer(STEPS, """
+				{'total':3,'steps':[{'version':'7','by':'ann','reason':'sale',
+				'changes':[{'key':'price'},{'key':'old','profile':'dev','deleted':true}]},
+				{'version':'5','by':'bob','reason':null,'changes':[%s]}]}""".formatted(many));
+		assertThat(this.server.run("config", "history", "shop").lines()).containsExactly(
+				"VERSION  WHEN  BY   WHY   KEYS", "7              ann  sale  price, old in dev (deleted)",
+				"5              bob        a.rather.long.name.of.a.key, a.rather.long.name.of.a.key and 398 more",
+				"The latest 2 of 3 steps.");
+		JsonObject json = this.server.run("config", "history", "shop", "--json").json();
+		assertThat(json.getArray("steps").getObject(1).getArray("changes")).hasSize(400);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "false, 1, shop has no steps", "true, 69, ZooKeeper" })
+	void anEmptyHistoryIsAnErrorExceptInJson(boolean stale, int code, String message) throws Exception {
+		this.server.answer(STEPS, "{'steps':[],'stale':" + stale + "}");
+		this.server.run("config", "history", "shop").assertFailed(code, message);
+		assertThat(this.server.run("config", "history", "shop", "--json").json().getArray("steps")).isEmpty();
+	}
+
+	@Test
+	void anUndoWritesTheStepOfItsPreviewAndReportsTheUse() throws Exception {
+		assertThat(this.server.run("config", "undo", "shop", "--require-use").lines()).containsExactly(
+				"Undo of step 7 of " + Terminal.formatTime("2020-01-15T04:00:00Z") + ", by ann (sale\\u001b):",
+				"- price=4", "+ price=3", "shop,dev:", "- new=1", "Written.", "In use by 1 of 1.");
+		JsonObject json = this.server.run("config", "undo", "shop", "--json").json();
+		assertThat(json).containsEntry("version", "9").containsEntry("dryRun", false);
+		assertThat(json.getArray("changes").getObject(1).getObject("usage")).containsEntry("instances", 1);
+	}
+
+	@Test
+	void aDryRunOnlyReads() throws Exception {
+		this.server.answer("GET /config/shop/history/undo?version=7", PREVIEW);
+		assertThat(this.server.run("config", "undo", "shop", "7", "--dry-run", "--json").json()).containsEntry("dryRun",
+				true);
+		assertThat(this.server.calls()).containsExactly("GET /config/shop", "GET /config/shop/history/undo?version=7");
+	}
+
+	@Test
+	void aConcurrentChangeExitsWith1() throws Exception {
+		this.server.answer(UNDO, 409, "{'detail':'price was written again.'}");
+		Run run = this.server.run("config", "undo", "shop", "--why", "too cheap");
+		run.assertFailed(1, "price was written again.");
+		assertThat(run.out()).doesNotContain("Written");
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("version", "7", "reason", "too cheap"));
+	}
+
+	@Test
+	void aStepThatChangedNothingIsNotWritten() {
+		this.server.answer("GET /config/shop/history/undo",
+				"{'application':'shop','step':{'version':'7'},'changes':[]}");
+		assertThat(this.server.run("config", "undo", "shop").lines()).endsWith("shop has these values already.");
+		assertThat(this.server.calls()).doesNotContain(UNDO);
+	}
+
+	@Test
+	void aServerThatIsCutOffShowsNoPreview() {
+		this.server.answer("GET /config/shop", "{'stale':true}");
+		this.server.run("config", "undo", "shop", "--dry-run").assertFailed(69, "ZooKeeper");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "history, 404, not-found", "undo, 405, method-not-allowed" })
+	void anEarlierServerMustBeUpgraded(String command, int status, String problem) {
+		this.server.answer(STEPS, status, "{'type':'urn:roster:problem:" + problem + "'}");
+		this.server.answer("GET /config/shop/history/undo", status, "{'type':'urn:roster:problem:" + problem + "'}");
+		this.server.run("config", command, "shop").assertFailed(1, "Upgrade registry-server");
+	}
+
+}

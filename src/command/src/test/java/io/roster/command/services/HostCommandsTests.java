@@ -1,0 +1,149 @@
+package io.roster.command.services;
+
+import java.util.List;
+import java.util.Map;
+
+import com.grack.nanojson.JsonParser;
+import io.roster.command.Run;
+import io.roster.command.StubServer;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The commands {@code services}, {@code drain} and {@code undrain} with a host. */
+class HostCommandsTests {
+
+	private static final String DRAIN = "POST /hosts/vm/drain";
+
+	private static final String NO_SUCH_HOST = "{'type':'urn:roster:problem:no-such-host','detail':'vm has none.'}";
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@Test
+	void theInstancesOfAHostAreATable() throws Exception {
+		this.server.answer("GET /hosts/%5Bfd00%3A%3A1%5D", """
+				{'instances':[{'name':'maps@ann','id':'a','address':'fd00::1','port':80,'status':'UP',
+				'metadata':{'zone':'\\u001b'}}]}""");
+		assertThat(this.server.run("services", "--host", "[fd00::1]").lines()).containsExactly(
+				"SERVICE   ADDRESS       STATUS  SINCE  ID  ZONE",
+				"maps@ann  [fd00::1]:80  UP             a   \\u001b");
+		assertThat(this.server.run("services", "--host", "[fd00::1]", "--json").json().getArray("instances"))
+			.hasSize(1);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "services", "services --json", "drain", "undrain" })
+	void aHostWithoutInstancesExitsWith1(String command) {
+		this.server.answer("GET /config", "{}");
+		answerAll(404, NO_SUCH_HOST);
+		this.server.run((command + " --host vm").split(" ")).assertFailed(1, "vm has none.");
+	}
+
+	@Test
+	void aServerThatIsCutOffDoesNotReportThatAHostIsEmpty() {
+		this.server.answer("GET /config", "{'stale':true}");
+		answerAll(404, NO_SUCH_HOST);
+		this.server.run("services", "--host", "vm").assertFailed(69, "ZooKeeper");
+	}
+
+	@Test
+	void aStaleListHasAWarning() {
+		this.server.answer("GET /hosts/vm", "{'stale':true,'instances':[]}");
+		this.server.run("services", "--host", "vm").assertFailed(69, "last known");
+		this.server.run("services", "--host", "vm", "--json").assertFailed(0, "last known");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "services", "drain", "undrain" })
+	void anEarlierServerMustBeUpgraded(String command) {
+		answerAll(404, "{'type':'urn:roster:problem:not-found'}");
+		this.server.run(command, "--host", "vm").assertFailed(1, "Upgrade registry-server");
+	}
+
+	@Test
+	void aMissingKeyIsNamed() {
+		answerAll(401, "");
+		this.server.run("drain", "--host", "vm").assertFailed(1, "API key");
+	}
+
+	@Test
+	void aDrainShowsTheOutcomeForEachInstance() throws Exception {
+		this.server.answer(DRAIN, result("DRAINING", false, "", entry("cart", "CHANGED", "DRAINING"),
+				entry("maps", "UNCHANGED", "OUT_OF_SERVICE")));
+		assertThat(this.server.run("drain", "--host", "vm", "--why", "patch day").lines()).containsExactly(
+				"SERVICE  ADDRESS  STATUS                 RESULT", "cart     vm:80    DRAINING by ann        changed",
+				"maps     vm:80    OUT_OF_SERVICE by ann  left alone", "", "Set 1 of 2 instances on vm to DRAINING.");
+		assertThat(this.server.lastRequest().json())
+			.isEqualTo(Map.of("reason", "patch day", "outOfService", false, "force", false, "dryRun", false));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "drain, --out-of-service, outOfService", "drain, --force, force", "drain, --dry-run, dryRun",
+			"undrain, --out-of-service, outOfService", "undrain, --dry-run, dryRun" })
+	void eachOptionReachesTheServer(String command, String option, String field) throws Exception {
+		answerAll(200, result("UP", false, ""));
+		assertThat(this.server.run(command, "--host", "vm", option, "--json").json()).containsEntry("host", "vm");
+		assertThat(this.server.lastRequest().json()).containsEntry(field, true);
+	}
+
+	@Test
+	void aRefusedDrainNamesTheServices() throws Exception {
+		this.server.answer(DRAIN, 409, "{'type':'urn:roster:problem:last-instances','services':['cart','maps']}");
+		Run run = this.server.run("drain", "--host", "vm", "--json");
+		run.assertFailed(1, "nothing was changed", "cart, maps", "--force");
+		assertThat(JsonParser.object().from(run.out())).containsEntry("lastOf", List.of("cart", "maps"))
+			.containsEntry("instances", List.of());
+	}
+
+	@Test
+	void aDryRunHasTheExitCodeOfTheDrain() throws Exception {
+		this.server.answer(DRAIN, result("DRAINING", true, "'cart'", entry("cart", "CHANGED", "UP")));
+		Run run = this.server.run("drain", "--host", "vm", "--dry-run");
+		run.assertFailed(1, "would be refused", "cart");
+		assertThat(run.out()).contains("would change", "This is a dry run.");
+		assertThat(this.server.lastRequest().json()).containsEntry("dryRun", true).containsEntry("force", true);
+		this.server.run("drain", "--host", "vm", "--dry-run", "--force")
+			.assertFailed(0, "would have no usable instance: cart");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "drain", "undrain", "drain --json" })
+	void eachInstanceThatCouldNotBeChangedIsNamed(String command) {
+		answerAll(200, result("UP", false, "", entry("cart", "FAILED", "DRAINING"), entry("maps", "CHANGED", "UP"),
+				entry("shop", "FAILED", "DRAINING")));
+		this.server.run((command + " --host vm").split(" "))
+			.assertFailed(1, "cart vm:80: no \\u001b", "shop vm:80: no", "2 instances could not be set to UP");
+	}
+
+	@Test
+	void undrainMentionsInstancesThatStayOutOfService() {
+		answerAll(200, result("UP", false, "", entry("maps", "UNCHANGED", "OUT_OF_SERVICE")));
+		assertThat(this.server.run("undrain", "--host", "vm").lines()).endsWith("Set 0 of 1 instance on vm to UP.",
+				"To bring back the 1 instance with the status OUT_OF_SERVICE, add --out-of-service.");
+	}
+
+	private void answerAll(int status, String json) {
+		for (String call : List.of("GET /hosts/vm", DRAIN, "POST /hosts/vm/undrain")) {
+			this.server.answer(call, status, json);
+		}
+	}
+
+	private static String result(String status, boolean dryRun, String lastOf, String... entries) {
+		return "{'host':'vm','status':'%s','dryRun':%s,'lastOf':[%s],'instances':[%s]}".formatted(status, dryRun,
+				lastOf, String.join(",", entries));
+	}
+
+	private static String entry(String service, String outcome, String status) {
+		String setting = status.equals("UP") ? "null" : "{'by':'ann'}";
+		return """
+				{'outcome':'%s','problem':'no \\u001b',
+				'instance':{'name':'%s','address':'vm','port':80,'status':'%s','statusSetting':%s}}"""
+			.formatted(outcome, service, status, setting);
+	}
+
+}
