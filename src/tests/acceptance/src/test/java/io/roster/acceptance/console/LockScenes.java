@@ -92,7 +92,8 @@ interface LockScenes {
 			assertThat(drawn.getByRole(AriaRole.IMG)).isVisible();
 			console.press(drawn.locator("li").filter(new Locator.FilterOptions().setHasText("dora waits")),
 					"Remove from queue");
-			assertThat(console.dialog()).containsText("The others continue when dora releases the locks that it holds.");
+			assertThat(console.dialog())
+				.containsText("The others continue when dora releases the locks that it holds.");
 			console.dialog().getByLabel("Reason").fill("waits in a circle");
 			console.agree("Remove from queue");
 			assertThat(drawn).hasCount(0);
