@@ -389,10 +389,10 @@ export function lanesByService() {
  * Returns the endpoints of each service that has any, by name. Omits lanes, because the normal
  * instances take over the requests of a lane that fails.
  */
-export function endpointsByService() {
+export function endpointsByService(isWanted = () => true) {
   const names = new Set([...liveData.services.keys(), ...liveData.byService.keys()]);
   const entries = [...names]
-    .filter((name) => !parseLaneName(name))
+    .filter((name) => isWanted(name) && !parseLaneName(name))
     .map((name) => [name, endpointsOf(name)])
     .filter(([, endpoints]) => endpoints.length > 0);
   return new Map(entries);

@@ -92,11 +92,15 @@ function chooseColumns(rows, { services, oneHost, details, searchText }) {
 function renderRow(row, [first, ...others], details) {
   const { instance, registered, state } = row;
   const hasJustJoined = registered && state !== 'FLAPPING' && isNew(instance.id);
-  return html`<tr class=${hasJustJoined ? 'arrived' : ''} data-instance=${instance?.id ?? nothing}>
+  const hasDetails = details && instance;
+  return html`<tr
+      class="${hasJustJoined ? 'arrived' : ''} ${hasDetails ? 'continued' : ''}"
+      data-instance=${instance?.id ?? nothing}
+    >
       <th scope="row" class=${first.name}>${first.render(row)}</th>
       ${others.map(({ name, render }) => html`<td class=${name}>${render(row)}</td>`)}
     </tr>
-    ${details && instance ? renderDetails(row, others.length + 1) : nothing}`;
+    ${hasDetails ? renderDetails(row, others.length + 1) : nothing}`;
 }
 
 function renderDetails(row, columnCount) {

@@ -5,6 +5,11 @@ import { endpointOf, liveData, toEndpoint } from '../model.js';
 /** The texts that a search needs, by instance. The stream replaces an instance that changes. */
 const textsByInstance = new WeakMap();
 
+const BATCH_SIZE = 250;
+/** Lets the browser draw the view first. */
+const PREPARATION_DELAY_MS = 100;
+let preparation = null;
+
 /**
  * Returns the one spelling of a host. As in the server, case, brackets, a final dot and the
  * notation of an IPv6 address do not matter.
@@ -33,10 +38,25 @@ export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean)
 /** Pads the numbers, so that 10.0.0.9 sorts before 10.0.0.10. Faster than a collator. */
 const sortKeyOf = (text) => text.replace(/\d+/g, (digits) => digits.padStart(10, '0'));
 
-function sortBy(items, keyOf) {
-  return items
-    .map((item) => ({ item, key: keyOf(item) }))
-    .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)))
+const byKey = (a, b) => (a.key < b.key ? -1 : Number(a.key > b.key));
+
+/** Returns the first items in the order of their keys, without sorting those beyond the limit. */
+function sortBy(items, keyOf, limit = Infinity) {
+  let candidates = [];
+  let lastKey = null;
+  for (const item of items) {
+    const key = keyOf(item);
+    if (lastKey === null || key < lastKey) {
+      candidates.push({ item, key });
+    }
+    if (candidates.length >= 2 * limit) {
+      candidates = candidates.sort(byKey).slice(0, limit);
+      lastKey = candidates.at(-1).key;
+    }
+  }
+  return candidates
+    .sort(byKey)
+    .slice(0, limit)
     .map(({ item }) => item);
 }
 
@@ -53,25 +73,38 @@ export function sortByAddress(endpoints) {
 /** A blank sorts before all characters of an address, so the instances of a host stay together. */
 const addressKeyOf = (place) => sortKeyOf(place.replace(/:(?=\d+$)/, ' '));
 
-function orderOf(instance) {
-  const texts = textsOf(instance);
-  texts.order ??= addressKeyOf(endpointOf(instance)) + ' ' + instance.id;
-  return texts.order;
-}
+const orderOf = (instance) => textsOf(instance).order;
 
 function textsOf(instance) {
   let texts = textsByInstance.get(instance);
   if (!texts) {
+    const place = endpointOf(instance);
     texts = {
       host: hostOf(instance),
       id: instance.id.toLowerCase(),
       service: instance.name.toLowerCase(),
-      details: [endpointOf(instance), ...metadataOf(instance)].join('\n').toLowerCase(),
-      order: null,
+      details: [place, ...metadataOf(instance)].join('\n').toLowerCase(),
+      order: [addressKeyOf(place), instance.id].join(' '),
     };
     textsByInstance.set(instance, texts);
   }
   return texts;
+}
+
+/**
+ * Computes the texts of all instances in short tasks. For 10,000 instances, the first search would
+ * otherwise need more than 100 ms.
+ */
+export function prepareSearch() {
+  const remaining = allInstances();
+  const prepareBatch = () => {
+    remaining.splice(-BATCH_SIZE).forEach(textsOf);
+    if (remaining.length > 0) {
+      preparation = setTimeout(prepareBatch);
+    }
+  };
+  clearTimeout(preparation);
+  preparation = setTimeout(prepareBatch, PREPARATION_DELAY_MS);
 }
 
 /** Returns whether each word is part of the address, the id or the metadata of an endpoint. */
@@ -94,32 +127,35 @@ export function instancesOnHost(address) {
 }
 
 /**
- * Returns the hosts whose address contains the text, as {host, count}, and the matching instances.
- * If the text is the whole address of a host, that is the exactHost, and only its instances match.
+ * Returns the first hosts whose address contains the text, as {host, count}, the first matching
+ * instances, and the totals of both. If the text is the whole address of a host, that is the
+ * exactHost, and only its instances match.
  */
-export function searchInstances(text) {
+export function searchInstances(text, maxHosts, maxInstances) {
   const words = wordsOf(text);
-  if (words.length === 0) {
-    return { exactHost: null, hosts: [], instances: [] };
-  }
   const wantedHost = normalizeHost(text);
-  const counts = new Map();
-  const matches = [];
+  const hosts = new Map();
+  let matches = [];
   for (const instance of allInstances()) {
     const texts = textsOf(instance);
-    if (wantedHost && texts.host?.includes(wantedHost)) {
-      counts.set(texts.host, (counts.get(texts.host) ?? 0) + 1);
+    const { host, order } = texts;
+    if (wantedHost && host?.includes(wantedHost)) {
+      hosts.set(host, { host, order, count: (hosts.get(host)?.count ?? 0) + 1 });
     }
     if (matchesSearch(texts, words)) {
       matches.push(instance);
     }
   }
-  const hosts = [...counts].map(([host, count]) => ({ host, count }));
-  const exactHost = counts.has(wantedHost) ? wantedHost : null;
+  const exactHost = hosts.has(wantedHost) ? wantedHost : null;
+  if (exactHost) {
+    matches = instancesOnHost(exactHost);
+  }
   return {
     exactHost,
-    hosts: sortBy(hosts, ({ host }) => (host === exactHost ? '' : sortKeyOf(host))),
-    instances: sortBy(exactHost ? instancesOnHost(exactHost) : matches, orderOf),
+    hostCount: hosts.size,
+    hosts: sortBy(hosts.values(), ({ host, order }) => (host === exactHost ? '' : order), maxHosts),
+    instanceCount: matches.length,
+    instances: sortBy(matches, orderOf, maxInstances),
   };
 }
 

@@ -22,7 +22,7 @@ import { filterRows, renderFilters } from './filters.js';
 import { renderInstanceTable, renderStatusHelp } from './instances.js';
 import { renderLaneCard, renderLanePills, shareActivity } from './lanes.js';
 import { renderReserveNotes, renderReservePills } from './reserve.js';
-import { rowsOf, searchInstances, sortByAddress } from './search.js';
+import { prepareSearch, rowsOf, searchInstances, sortByAddress } from './search.js';
 import { renderServiceCalls } from '../calls/calls.js';
 import { renderFailureNote, callFindings, describeCallProblem } from '../calls/reports.js';
 import { renderActivityList } from '../shared/activity.js';
@@ -69,6 +69,7 @@ export function enter(route) {
   if (path !== openPath) {
     openPath = path;
     loadHistory(route.parts[0]);
+    prepareSearch();
   }
 }
 
@@ -102,6 +103,9 @@ async function loadHistory(name) {
 }
 
 export function onEvent(event, data) {
+  if (event === 'services' && openPath !== null) {
+    prepareSearch();
+  }
   const [name] = state.route.view === 'services' ? state.route.parts : [];
   if (
     event === 'activity' &&
@@ -176,16 +180,17 @@ function showMore() {
 const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 
 /**
- * Returns a row for each service, those with problems first. A service that has lost all instances
- * stays listed for an hour.
+ * Returns a row for each service whose name contains the text, those with problems first. A service
+ * that has lost all instances stays listed for an hour.
  */
-function serviceRows() {
+function serviceRows(text) {
+  const isWanted = (name) => name.toLowerCase().includes(text);
   const gone = [...vanishedServices()].map(([name, lastDeparture]) => ({
     name,
     lastDeparture,
     condition: lastDeparture.cause === 'CLOSED' ? ['state.left', ''] : ['state.lost', 'bad'],
   }));
-  const running = [...endpointsByService()].map(([name, endpoints]) => ({
+  const running = [...endpointsByService(isWanted)].map(([name, endpoints]) => ({
     name,
     endpoints,
     condition: conditionOf(endpoints),
@@ -201,13 +206,15 @@ function serviceRows() {
     .map(({ name }) => ({ name, endpoints: [], condition: ['state.missing', 'bad'] }));
   const rank = (row) => TONES_WORST_FIRST.indexOf(row.trouble ? 'bad' : row.condition[1]);
   return [...normal, ...others, ...missing]
+    .filter(({ name }) => isWanted(name))
     .map((row) => ({ ...row, inLanes: inLanes.get(row.name) }))
     .sort((a, b) => rank(a) - rank(b) || a.name.localeCompare(b.name, currentLanguage()));
 }
 
 function renderServiceList(searchText) {
-  const services = serviceRows();
-  const content = searchText ? renderSearchResults(services, searchText) : renderAll(services);
+  const text = searchText.trim().toLowerCase();
+  const services = serviceRows(text);
+  const content = text ? renderSearchResults(services, text) : renderAll(services);
   return html`<h1>${t('view.services')}</h1>
     <div class="card">
       <label class="find wide">
@@ -238,24 +245,23 @@ function renderAll(services) {
   return { summary, body: renderServiceTable(services) };
 }
 
-function renderSearchResults(services, searchText) {
-  const text = searchText.trim().toLowerCase();
-  const named = services.filter(({ name }) => name.toLowerCase().includes(text));
-  const { exactHost, hosts, instances } = searchInstances(text);
+function renderSearchResults(named, text) {
+  const maxInstances = rowLimit - PAGE_SIZE + FIRST_FOUND_INSTANCES;
+  const found = searchInstances(text, MAX_FOUND_HOSTS, maxInstances);
   const summary = t('services.found', {
     services: named.length,
-    hosts: hosts.length,
-    instances: instances.length,
+    hosts: found.hostCount,
+    instances: found.instanceCount,
   });
-  if (named.length + hosts.length + instances.length === 0) {
+  if (named.length + found.hostCount + found.instanceCount === 0) {
     return { summary, body: html`<p class="empty">${t('services.nothing')}</p>` };
   }
   const body = html`${named.length > 0 ? renderServiceTable(named) : nothing}
-  ${renderFoundHosts(hosts, exactHost)} ${renderFoundInstances(instances, exactHost, text)}`;
+  ${renderFoundHosts(found)} ${renderFoundInstances(found, text)}`;
   return { summary, body };
 }
 
-function renderFoundHosts(hosts, exactHost) {
+function renderFoundHosts({ hosts, hostCount, exactHost }) {
   if (hosts.length === 0) {
     return nothing;
   }
@@ -263,24 +269,23 @@ function renderFoundHosts(hosts, exactHost) {
     html`<a href=${link('hosts', [host])} class=${host === exactHost ? 'exact' : ''}
       ><code>${host}</code> <small>${t('host.count', { count })}</small></a
     >`;
-  const omitted = hosts.length - MAX_FOUND_HOSTS;
+  const omitted = hostCount - hosts.length;
   return html`<h2 class="found-title" id="hosts">${t('host.all')}</h2>
     <nav class="segments chips hosts" aria-labelledby="hosts">
-      ${hosts.slice(0, MAX_FOUND_HOSTS).map(renderHost)}
+      ${hosts.map(renderHost)}
       ${omitted > 0 ? html`<small>${t('attention.more', { count: omitted })}</small>` : nothing}
     </nav>`;
 }
 
-function renderFoundInstances(instances, exactHost, text) {
+function renderFoundInstances({ instances, instanceCount, exactHost }, text) {
   if (instances.length === 0) {
     return nothing;
   }
-  const limit = rowLimit - PAGE_SIZE + FIRST_FOUND_INSTANCES;
-  const rows = rowsOf(instances.slice(0, limit));
+  const rows = rowsOf(instances);
   const heading = exactHost ? t('instance.onhost', { host: exactHost }) : t('services.instances');
   return html`<h2 class="found-title" id="instances">${heading}</h2>
     ${renderInstanceTable(rows, { services: true, searchText: text })}
-    ${renderMoreButton(instances.length, limit)}`;
+    ${renderMoreButton(instanceCount, instances.length)}`;
 }
 
 function renderServiceTable(found) {
