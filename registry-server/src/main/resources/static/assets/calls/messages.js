@@ -5,7 +5,7 @@ import { addMessages } from '../i18n.js';
 addMessages({
   en: {
     'calls.title': 'Who calls whom',
-    'calls.around': 'Neighbours of',
+    'calls.around': 'Callers and calls of',
     'calls.callers': 'Called by',
     'calls.called': 'Calls',
     'calls.more': '{count} more',
@@ -17,10 +17,10 @@ addMessages({
     'calls.from': 'from {count} {count|instance|instances}',
     'calls.last': 'Called by: {callers}.',
     'calls.caller': '{caller} ({instances} {instances|instance|instances})',
-    'calls.unknown': 'The calls of {count} {count|instance|instances} are unknown: older ' +
-      'versions and other clients report none.',
+    'calls.unknown': 'The calls of {count} {count|instance|instances} are unknown: old versions ' +
+      'of Roster and other clients do not report calls.',
     'calls.truncated': 'Some calls are missing: there are too many to list.',
-    'calls.WELL': 'no trouble',
+    'calls.WELL': 'no problems',
     'calls.EJECTED': 'called instance ejected',
     'calls.FAILING': 'requests fail',
     'calls.NO_INSTANCE': 'no instance',
@@ -42,10 +42,10 @@ addMessages({
     'calls.why': '{reason} for {span}, reported by {applications}',
     'calls.accepted': 'no ejection reported',
     'calls.cutoff': 'cut off',
-    'calls.nobody': 'reaches nobody, for {span}',
+    'calls.nobody': 'has reached no other instance for {span}',
     'attention.failure': 'About {failedPercent}% of the requests to {service} fail: {reason} for ' +
       '{span}. Affected callers: {applications}.',
-    'attention.failure.many': '{count} more services fail:',
+    'attention.failure.many': 'Requests to {count} more services fail:',
     'attention.sick': '{name} is up, but fails: {reason} for {span}. Ejected by {ejectedBy} of ' +
       '{callers} {callers|caller|callers}: {applications}.',
     'attention.sick.many': '{count} instances are up, but most callers have ejected them:',

@@ -31,14 +31,14 @@ import '../shared/ensemble-messages.js';
 addMessages({
   en: {
     'story.away': 'Member {leader}, the leader until then, stopped answering at {at}.',
-    'story.back': 'It has answered again since {at}.',
-    'story.stillaway': 'It does not answer yet.',
-    'story.noaway': 'Member {leader} led until then. No failure of it was seen: it was restarted ' +
-      'within seconds, or had no connection to the other members.',
+    'story.back': 'It has been answering again since {at}.',
+    'story.stillaway': 'It still does not answer.',
+    'story.noaway': 'Member {leader} was the leader until then. Roster saw no failure: the ' +
+      'member was restarted within seconds, or lost its connection to the other members.',
     'story.happened': 'What happened to the ensemble',
   },
   zh: {
-    'story.away': '此前的 Leader 成员 {leader} 在 {at} 停止响应。',
+    'story.away': '此前的 Leader（成员 {leader}）在 {at} 停止响应。',
     'story.back': '它在 {at} 恢复响应。',
     'story.stillaway': '它仍未恢复响应。',
     'story.noaway': '此前由成员 {leader} 担任 Leader。没有观测到它的故障：它可能在几秒内重启，' +

@@ -11,7 +11,7 @@ import { znodeLink } from './branches.js';
 addMessages({
   en: {
     'search.label': 'Search by path',
-    'search.none': 'No path contains this.',
+    'search.none': 'No path contains this text.',
     'search.found': '{count} found',
     'search.going': 'Searching …',
     'search.bound': 'There may be more: {searched} znodes were searched. Search for a longer ' +

@@ -16,8 +16,9 @@ addMessages({
     'kind.persistent': 'persistent',
     'kind.ephemeral': 'ephemeral',
     'kind.sequential': 'sequential',
-    'kind.persistent.why': 'It stays until somebody deletes it. A container looks the same: ' +
-      'ZooKeeper deletes it after its last child.',
+    'kind.persistent.why': 'It stays until somebody deletes it. It could also be a container, ' +
+      'which ZooKeeper deletes when its last child is gone: ZooKeeper does not report the ' +
+      'difference.',
     'kind.ephemeral.why': 'ZooKeeper deletes it when the session of its creator ends. It has no ' +
       'children.',
     'guard.never': '/zookeeper belongs to ZooKeeper. Nobody can change it here.',
@@ -25,19 +26,19 @@ addMessages({
       'and deletes its own znode. To stop requests to an instance, drain it in the view Services.',
     'guard.services': '/services has the instances of other Spring Cloud applications. They ' +
       'create and delete their own znodes.',
-    'guard.locks': '/locks has the queues of the locks. Whoever deletes a znode here takes a ' +
-      'lock from its holder. Use the view Locks instead.',
+    'guard.locks': '/locks has the queues of the locks. Deleting a znode here can take a lock ' +
+      'from its holder. Use the page Locks instead.',
     'guard.config': '/config has the configuration of running applications. They get each change ' +
       'at once. Use the view Configuration: it keeps old values.',
     'guard.roster': '/roster has the records of Roster.',
     'guard.other': 'Running applications use this path.',
     'guard.meant': 'Change it although applications use it',
     'data.title': 'Data',
-    'data.as': 'Data as',
+    'data.as': 'Show the data as',
     'data.text': 'Text',
     'data.json': 'JSON',
     'data.hex': 'Hex',
-    'data.encoding': 'Written as',
+    'data.encoding': 'Input format',
     'data.none': 'No data.',
     'data.bytes': '{count} bytes',
     'data.bytes.one': '1 byte',
@@ -69,14 +70,14 @@ addMessages({
     'watch.created': 'created',
     'watch.changed': 'changed',
     'watch.deleted': 'deleted',
-    'watch.about': 'One-shot and lasting watches',
+    'watch.about': 'One-shot and persistent watches',
     'watch.once': 'A client sets a one-shot watch when it reads (getData, exists, getChildren). ' +
-      'The watch reports one change, and ends. The client does not learn of changes before it ' +
-      'reads again: it sees only the last state.',
-    'watch.lasting': 'A lasting watch (addWatch, since ZooKeeper 3.6) reports every change of a ' +
-      'znode, or of everything below it (recursive).',
-    'watch.here': 'This list comes from lasting watches of the server. After an outage, it shows ' +
-      'the difference.',
+      'The watch reports one change, and ends. The client misses further changes until it reads ' +
+      'again, and then sees only the latest state.',
+    'watch.lasting': 'A persistent watch (addWatch, since ZooKeeper 3.6) reports every change of ' +
+      'a znode, or of everything below it (recursive).',
+    'watch.here': 'The server fills this list with persistent watches. After an outage, the list ' +
+      'shows only how the znodes differ from before.',
     'create.title': 'Create a znode',
     'create.path': 'Name below {parent}',
     'create.mode': 'Mode',
@@ -86,7 +87,7 @@ addMessages({
     'mode.CONTAINER': 'Container',
     'mode.PERSISTENT.why': 'It stays until somebody deletes it.',
     'mode.PERSISTENT_SEQUENTIAL.why': 'ZooKeeper appends the next number to the name.',
-    'mode.CONTAINER.why': 'ZooKeeper deletes it after its last child.',
+    'mode.CONTAINER.why': 'ZooKeeper deletes it when its last child is gone.',
     'mode.ephemeral': 'The console cannot create ephemeral znodes, because they need a session.',
     'write.title': 'Edit {name}',
     'write.text': 'Writes the data of {path}, if version {version} is still current.',
@@ -135,7 +136,7 @@ addMessages({
     'data.text': '文本',
     'data.json': 'JSON',
     'data.hex': '十六进制',
-    'data.encoding': '写入方式',
+    'data.encoding': '输入格式',
     'data.none': '没有数据。',
     'data.bytes': '{count} 字节',
     'data.binary': '这些字节不是 UTF-8 文本。',

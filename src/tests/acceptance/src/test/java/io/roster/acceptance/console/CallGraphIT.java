@@ -107,7 +107,7 @@ class CallGraphIT {
 		assertThat(console.main().locator(".graph .rest")).hasText("147 more");
 		assertThat(boxes(console)).hasCount(10);
 		assertThat(console.main().locator("img")).hasCount(0);
-		console.main().getByLabel("Neighbours of").selectOption("billing");
+		console.main().getByLabel("Callers and calls of").selectOption("billing");
 		assertThat(centre).containsText("billing");
 		boxes(console).first().press("Enter");
 		assertThat(centre).containsText("gateway");
