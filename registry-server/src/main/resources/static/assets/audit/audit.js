@@ -5,7 +5,7 @@ import { t, formatTime } from '../i18n.js';
 import { redraw, state } from '../store.js';
 import { replaceRoute } from '../router.js';
 import { principalName, renderAnonymousNote } from '../shared/author.js';
-import { loadRecords, allRecords, lockAuditError } from './records.js';
+import { loadRecords, allRecords, foldSteps, lockAuditError } from './records.js';
 import '../shared/service-messages.js';
 import './messages.js';
 
@@ -26,6 +26,8 @@ const TONE = {
 let loaded = false;
 let rowLimit = PAGE_SIZE;
 let timer = null;
+/** The revisions of the steps whose entries are shown. */
+const openSteps = new Set();
 
 async function reload() {
   await loadRecords().catch(() => {});
@@ -55,13 +57,14 @@ export function onEvent(event) {
 }
 
 function matches(record, { show = 'operators', area = '', q = '' }) {
-  const texts = [record.subject, record.detail, record.by, record.reason]
-    .filter(Boolean)
-    .join('\n')
-    .toLowerCase();
   const matchesKind = show === 'operators' ? record.operator : record.what === show;
   const matchesArea = area === '' || record.area === area;
-  return (show === 'all' || matchesKind) && matchesArea && texts.includes(q.toLowerCase());
+  return (show === 'all' || matchesKind) && matchesArea && (q === '' || contains(record, q));
+}
+
+function contains({ subject, detail, by, reason }, text) {
+  const texts = [subject, detail, by, reason].filter(Boolean).join('\n');
+  return texts.toLowerCase().includes(text.toLowerCase());
 }
 
 function renderFilters(query) {
@@ -113,7 +116,35 @@ function renderRow(record) {
   </tr>`;
 }
 
+function renderStep({ revision, subject, entries, stepMayBeCut }) {
+  const onToggle = ({ target }) => {
+    if (target.open) {
+      openSteps.add(revision);
+    } else {
+      openSteps.delete(revision);
+    }
+    redraw();
+  };
+  const otherSubject = (entry) => (entry.subject === subject ? '' : entry.subject);
+  const renderEntry = (entry) =>
+    html`<li>
+      <a href=${entry.href}>${entry.detail}</a>
+      <small>${t('audit.did.' + entry.what)} ${otherSubject(entry)}</small>
+    </li>`;
+  const summaryKey = stepMayBeCut ? 'audit.step.cut' : 'audit.step';
+  const isOpen = openSteps.has(revision);
+  return html`<details class="audit-step" ?open=${isOpen} @toggle=${onToggle}>
+    <summary>${t(summaryKey, { count: entries.length })}</summary>
+    <ul>
+      ${isOpen ? entries.map(renderEntry) : nothing}
+    </ul>
+  </details>`;
+}
+
 function describeDetail(record) {
+  if (record.entries) {
+    return renderStep(record);
+  }
   if (record.area === 'INSTANCE' && record.detail) {
     return t('status.' + record.detail);
   }
@@ -157,7 +188,7 @@ function recordKey(record) {
 }
 
 export function view({ query }) {
-  const found = allRecords().filter((record) => matches(record, query));
+  const found = foldSteps(allRecords().filter((record) => matches(record, query)));
   return html`<h1>${t('view.audit')}</h1>
     <p class="soft">${t('audit.about')}</p>
     ${renderAnonymousNote()} ${renderLockAuditError()}

@@ -5,12 +5,20 @@ import { callApi } from '../api.js';
 import { link } from '../router.js';
 
 const MAX_LOCK_RECORDS = 2_000;
+/** The server keeps this many of the latest changes. Of an older step, it keeps only ten. */
+const COMPLETE_CHANGES = 1_000;
+const MAX_CHANGES = 11_000;
+/** A step with more records than this is shown as one row. */
+const MAX_UNFOLDED_RECORDS = 3;
 
 /** The error from loading the lock service's audit trail, or null. */
 export let lockAuditError = null;
 let pendingLoad = null;
 let lockRecords = [];
 let changeRecords = [];
+/** The JSON of the latest changes, as of the last time that all changes were loaded. */
+let loadedChanges = null;
+let records = [];
 
 /**
  * Loads new records. Concurrent callers share one load, because records would otherwise be added
@@ -24,10 +32,36 @@ export function loadRecords() {
 }
 
 async function loadBothSources() {
-  const loadingChanges = callApi('GET', 'changes?limit=1000').then((answer) =>
-    answer.changes.map(fromChange),
-  );
-  [changeRecords] = await Promise.all([loadingChanges, loadLocks()]);
+  await Promise.all([loadChanges(), loadLocks()]);
+  records = [...lockRecords, ...changeRecords].sort((a, b) => b.at - a.at);
+}
+
+/** Loads the latest changes. The many older ones are loaded only if the latest ones are new. */
+async function loadChanges() {
+  const { changes: latest } = await callApi('GET', 'changes?limit=' + COMPLETE_CHANGES);
+  const json = JSON.stringify(latest);
+  if (json === loadedChanges) {
+    return;
+  }
+  const changes = latest.length < COMPLETE_CHANGES ? latest : await loadAllChanges(latest);
+  const revisionAtLimit = changes[COMPLETE_CHANGES - 1]?.revision;
+  changeRecords = changes.map((change, index) => ({
+    ...fromChange(change),
+    stepMayBeCut: index >= COMPLETE_CHANGES || change.revision === revisionAtLimit,
+  }));
+  loadedChanges = json;
+}
+
+async function loadAllChanges(latest) {
+  try {
+    return (await callApi('GET', 'changes?limit=' + MAX_CHANGES)).changes;
+  } catch (error) {
+    // An older server rejects the limit, and has no more changes.
+    if (error.status === 400) {
+      return latest;
+    }
+    throw error;
+  }
 }
 
 async function loadLocks() {
@@ -102,5 +136,34 @@ function fromChange(change) {
 
 /** Returns all loaded records, newest first. */
 export function allRecords() {
-  return [...lockRecords, ...changeRecords].sort((a, b) => b.at - a.at);
+  return records;
+}
+
+/**
+ * Replaces the records of each large step of configuration with one record, which has them in the
+ * field entries.
+ */
+export function foldSteps(found) {
+  const isConfiguration = ({ area }) => area === 'CONFIGURATION';
+  const steps = Map.groupBy(found.filter(isConfiguration), ({ revision }) => revision);
+  return found.flatMap((record) => {
+    const entries = isConfiguration(record) ? steps.get(record.revision) : [record];
+    if (entries.length <= MAX_UNFOLDED_RECORDS) {
+      return [record];
+    }
+    return record === entries[0] ? [fromStep(entries)] : [];
+  });
+}
+
+function fromStep(entries) {
+  const [first] = entries;
+  const [application] = first.subject.split(',');
+  const allShare = (field) => entries.every((entry) => entry[field] === first[field]);
+  return {
+    ...first,
+    what: allShare('what') ? first.what : 'CHANGED',
+    subject: allShare('subject') ? first.subject : application,
+    href: link('config', [application], { tab: 'steps' }),
+    entries,
+  };
 }

@@ -1,14 +1,15 @@
-// The configuration view: the properties of each application, with their authors and history.
+// The configuration view: finds an application, and shows its properties or its steps.
 
-import { html, nothing } from '../lib.js';
+import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { redraw, state } from '../store.js';
-import { link, replaceRoute } from '../router.js';
+import { link, navigateTo, replaceRoute } from '../router.js';
 import { hasRole } from '../session.js';
 import { renderError } from '../dialog.js';
+import { breakable, marked } from './breakable.js';
 import { askAdd } from './changes.js';
-import { renderHistory } from './history.js';
+import { loadSteps, renderHistory, renderSteps } from './history.js';
 import { renderKeptValues, renderUnusedNote, renderWarnings } from './usage.js';
 import { renderValues } from './values.js';
 import { renderAnonymousNote } from '../shared/author.js';
@@ -18,31 +19,46 @@ import './messages.js';
 const POLL_INTERVAL_MS = 5_000;
 /** Delay that combines the events of many simultaneous writes into one reload. */
 const RELOAD_DELAY_MS = 200;
+const SEARCH_DELAY_MS = 150;
 
 let applications = null;
+let enteredApplication;
 let selectedConfig = null;
 let versions = null;
+let steps = null;
+/** The content of the search field. The route follows it with a delay. */
+let searchText = '';
+/** The search that the loaded applications answer. */
+let answeredSearch = '';
 let error = null;
 let pollTimer = null;
 let reloadTimer = null;
 let latestRequestId = 0;
 
+const showsSteps = ({ parts: [application, key], query }) =>
+  Boolean(application) && !key && query.tab === 'steps';
+
 /** Loads the data for the current route. Ignores the response if a newer request has been sent. */
 async function load() {
   const requestId = ++latestRequestId;
   const [application, key] = state.route.parts;
+  const search = searchText.trim();
   const keyChanged = versions?.key !== key;
   try {
-    const configPath = application ? apiPath`config?selected=${application}` : 'config';
-    const loadingConfig = callApi('GET', configPath);
-    const answers = await Promise.all([loadingConfig, loadVersions(application, key)]);
+    const answers = await Promise.all([
+      callApi('GET', configPath(application, search)),
+      loadVersions(application, key),
+      showsSteps(state.route) ? loadSteps(application) : null,
+    ]);
     if (requestId !== latestRequestId) {
       return;
     }
-    [applications, versions] = answers;
+    [applications, versions, steps] = answers;
     selectedConfig = applications.selected ?? null;
+    answeredSearch = search;
     error = null;
-    if (!application && state.route.view === 'config' && applications.applications.length === 1) {
+    const showsAll = state.route.view === 'config' && !application && !searchText;
+    if (showsAll && applications.applications.length === 1) {
       replaceRoute('config', [applications.applications[0].name]);
     }
   } catch (failure) {
@@ -62,13 +78,36 @@ async function load() {
   }
 }
 
+function configPath(application, search) {
+  if (application) {
+    return apiPath`config?selected=${application}`;
+  }
+  return search ? apiPath`config?search=${search}` : 'config';
+}
+
+function loadAfter(delay) {
+  reloadTimer ??= setTimeout(() => {
+    reloadTimer = null;
+    load();
+  }, delay);
+}
+
 /** Loads the history of a property. Returns null if no property is selected. */
 function loadVersions(application, key) {
   return key ? callApi('GET', apiPath`config/${application}/${key}/versions`) : null;
 }
 
-export function enter() {
-  load();
+export function enter({ parts: [application], query }) {
+  if (application !== enteredApplication) {
+    enteredApplication = application;
+    scrollTo(0, 0);
+  }
+  searchText = application ? '' : (query.q ?? '');
+  if (searchText && applications) {
+    loadAfter(SEARCH_DELAY_MS);
+  } else {
+    load();
+  }
   pollTimer ??= setInterval(() => {
     if (!document.hidden) {
       load();
@@ -79,16 +118,15 @@ export function enter() {
 export function leave() {
   clearInterval(pollTimer);
   pollTimer = null;
+  clearTimeout(reloadTimer);
+  reloadTimer = null;
 }
 
 export function onEvent(event) {
   // A change at any path may affect the page, because the list of applications shows property
   // counts.
   if (event === 'config' && state.route.view === 'config') {
-    reloadTimer ??= setTimeout(() => {
-      reloadTimer = null;
-      load();
-    }, RELOAD_DELAY_MS);
+    loadAfter(RELOAD_DELAY_MS);
   }
 }
 
@@ -108,65 +146,172 @@ function describeScope(name) {
   return t('config.profile', { name: scope, profile });
 }
 
-function renderApplication({ name, properties: count }, selected) {
-  const hasRefusals = applications.refused?.properties.some(
-    (property) => property.application === name,
-  );
-  const scopeSuffix = describeScope(name) ? ' · ' + describeScope(name) : '';
-  return html`<li>
-    <a href=${link('config', [name])} aria-current=${name === selected ? 'true' : nothing}
-      >${name}</a
-    >
-    <small>${t('config.count', { count })}${scopeSuffix}</small>
-    ${hasRefusals ? html`<span class="pill bad">${t('config.refuses')}</span>` : nothing}
-  </li>`;
+function onSearchInput({ target }) {
+  searchText = target.value;
+  // The back button returns to the application from which the search began.
+  const go = state.route.parts.length > 0 ? navigateTo : replaceRoute;
+  go('config', [], searchText ? { q: searchText } : {});
 }
 
-function renderApplicationList(selected) {
-  const entries = applications.applications.map((application) =>
-    renderApplication(application, selected),
-  );
+/** Renders the search field. Without a selected application, the list or the results follow. */
+function renderApplications(selected) {
+  const count = applications.applications.length;
+  const allLink = html`<a href=${link('config')}>${t('config.showall', { count })}</a>`;
   const addButton = html`<button class="quiet small" @click=${() => askAdd(selected, load)}>
     ${t('config.add')}
   </button>`;
   return html`<section class="card">
-    <div class="title">
+    <div class="applications-bar">
       <h2>${t('config.applications')}</h2>
+      ${selected && count > 1 ? allLink : nothing}
+      <input
+        type="search"
+        autocomplete="off"
+        autocapitalize="off"
+        spellcheck="false"
+        maxlength="200"
+        aria-label=${t('config.search')}
+        placeholder=${t('config.search')}
+        .value=${searchText}
+        @input=${onSearchInput}
+      />
       ${hasRole('operator') ? addButton : nothing}
     </div>
-    ${renderEntries(entries)}
+    ${selected ? nothing : renderListOrResults()}
   </section>`;
 }
 
-function renderEntries(entries) {
-  if (entries.length) {
-    return html`<ul class="found">
-      ${entries}
-    </ul>`;
+function renderListOrResults() {
+  const all = applications.applications;
+  if (all.length === 0) {
+    return html`<p class="empty">${t('config.none')}</p>`;
   }
-  return html`<p class="soft">${t('config.none')}</p>`;
+  if (!answeredSearch) {
+    return renderList(all);
+  }
+  const named = all.filter(({ name }) => name.toLowerCase().includes(answeredSearch.toLowerCase()));
+  if (named.length === 0 && applications.found?.total === 0) {
+    return html`<p class="empty" role="status">
+      ${t('config.search.none', { text: answeredSearch })}
+    </p>`;
+  }
+  const namedList = html`<h3>${t('config.search.names', { count: named.length })}</h3>
+    ${renderList(named)}`;
+  return html`${named.length > 0 ? namedList : nothing}${renderFound(applications.found)}`;
 }
 
-function renderProperties() {
+function renderList(listed) {
+  return html`<ul class="applications">
+    ${repeat(listed, ({ name }) => name, renderApplication)}
+  </ul>`;
+}
+
+function renderApplication({ name, properties: count }) {
+  const hasRefusals = applications.refused?.properties.some(
+    (property) => property.application === name,
+  );
+  const [, profile] = name.split(',');
+  const scope = profile ? t('config.step.profile', { profile }) : describeScope(name);
+  return html`<li>
+    <span>
+      <a href=${link('config', [name])}>${marked(name, answeredSearch)}</a>
+      <small>${scope}</small>
+      ${hasRefusals ? html`<span class="pill bad">${t('config.refuses')}</span>` : nothing}
+    </span>
+    <small>${t('config.count', { count })}</small>
+  </li>`;
+}
+
+/** Renders the properties that the server has found. An older server ignores the search. */
+function renderFound(found) {
+  if (!found) {
+    return html`<p class="note warn" role="status">${t('config.search.old')}</p>`;
+  }
+  const { total, properties } = found;
+  if (total === 0) {
+    return nothing;
+  }
+  const groups = [...Map.groupBy(properties, ({ application }) => application)];
+  const counts = { total, shown: properties.length, applications: groups.length };
+  const summaryKey = total > properties.length ? 'config.search.cut' : 'config.search.found';
+  return html`<h3><span role="status">${t(summaryKey, counts)}</span></h3>
+    <table class="matches">
+      <thead>
+        <tr>
+          <th scope="col">${t('config.application')}</th>
+          <th scope="col">${t('config.key')}</th>
+          <th scope="col">${t('config.value')}</th>
+        </tr>
+      </thead>
+      ${groups.map(([application, matches]) => renderMatches(application, matches))}
+    </table>`;
+}
+
+function renderMatches(application, matches) {
+  const heading = html`<th scope="rowgroup" rowspan=${matches.length}>
+    <a href=${link('config', [application], { q: answeredSearch })}>${breakable(application)}</a>
+  </th>`;
+  const renderMatch = ({ key, value }, index) =>
+    html`<tr>
+      ${index === 0 ? heading : nothing}
+      <td>
+        <a href=${link('config', [application, key])}
+          ><code>${marked(key, answeredSearch)}</code></a
+        >
+      </td>
+      <td><code>${marked(value, answeredSearch)}</code></td>
+    </tr>`;
+  return html`<tbody>
+    ${matches.map(renderMatch)}
+  </tbody>`;
+}
+
+function renderTabs(application, isSteps) {
+  const renderTab = (label, query, isCurrent) =>
+    html`<a
+      href=${link('config', [application], query)}
+      aria-current=${isCurrent ? 'page' : nothing}
+      >${label}</a
+    >`;
+  return html`<nav class="segments" aria-label=${application}>
+    ${renderTab(t('config.properties'), {}, !isSteps)}
+    ${renderTab(t('config.steps'), { tab: 'steps' }, isSteps)}
+  </nav>`;
+}
+
+function renderSelected(route) {
+  const { application } = selectedConfig;
   const notes = [
     renderWarnings(selectedConfig),
     renderUnusedNote(selectedConfig),
     renderKeptValues(selectedConfig),
   ];
   return html`<section class="card">
-    <h2>
-      ${selectedConfig.application} <small>${describeScope(selectedConfig.application)}</small>
-    </h2>
-    ${notes}${renderValues(selectedConfig, load)}
+    <div class="title">
+      <h2>${application} <small>${describeScope(application)}</small></h2>
+      ${renderTabs(application, showsSteps(route))}
+    </div>
+    ${notes}${renderTabContent(route)}
   </section>`;
 }
 
-function renderCards({ parts: [application, key], query }) {
+function renderTabContent(route) {
+  if (!showsSteps(route)) {
+    return renderValues(selectedConfig, route.query.q, load);
+  }
+  if (steps) {
+    return renderSteps(selectedConfig.application, steps, load);
+  }
+  return error ? nothing : html`<p class="empty reading">${t('config.steps.reading')}</p>`;
+}
+
+function renderCards(route) {
+  const [application, key] = route.parts;
   const hasHistory = versions && versions.key === key && versions.application === application;
   const hasProperties = selectedConfig && selectedConfig.application === application;
   return html`<div class="config-view">
-    ${renderApplicationList(application)} ${hasProperties ? renderProperties() : nothing}
-    ${hasHistory ? renderHistory(versions, query, load) : nothing}
+    ${renderApplications(application)} ${hasProperties ? renderSelected(route) : nothing}
+    ${hasHistory ? renderHistory(versions, route.query, load) : nothing}
   </div>`;
 }
 

@@ -1,11 +1,26 @@
-// The history of a property, and the comparison of two of its versions.
+// The steps of an application, the history of a property, and the comparison of two versions.
 
-import { html, nothing } from '../lib.js';
+import { html, nothing, repeat } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
+import { callApi, apiPath } from '../api.js';
+import { redraw, state } from '../store.js';
 import { hasRole } from '../session.js';
-import { navigateTo } from '../router.js';
+import { link, navigateTo } from '../router.js';
 import { renderDiff } from '../shared/diff.js';
-import { askRollBack, writerName } from './changes.js';
+import { breakable } from './breakable.js';
+import { askRollBack, askUndo, byKey, renderStepKey, writerName } from './changes.js';
+
+const STEPS_PER_PAGE = 25;
+/** The most steps that the server lists. */
+const MAX_STEPS = 1_000;
+/** A step with more properties shows them only on request. */
+const MAX_UNFOLDED_KEYS = 4;
+
+/**
+ * The number of steps to load, the versions of the open steps, and the user's last attempt to undo
+ * a step: {version, route, busy, problem}. They last until the user selects another application.
+ */
+let stepsState = null;
 
 /** Renders the author of a value and the reason for the change. */
 export const renderWriter = (entry) => html`${writerName(entry)}${renderReason(entry)}`;
@@ -113,4 +128,158 @@ function renderRollBackButton(application, key, onChanged, current, entry) {
   >
     ${t('config.back')}
   </button>`;
+}
+
+/** Loads the latest steps of an application. */
+export function loadSteps(application) {
+  if (stepsState?.application !== application) {
+    stepsState = { application, limit: STEPS_PER_PAGE, open: new Set(), attempt: null };
+  }
+  return callApi('GET', apiPath`config/${application}/history/steps?limit=${stepsState.limit}`);
+}
+
+function currentAttempt() {
+  return stepsState.attempt?.route === state.route ? stepsState.attempt : null;
+}
+
+/** Loads the preview of an undo, and opens the dialog. A refusal is shown below the step. */
+async function previewUndo(application, version, onChanged) {
+  const attempt = { version, route: state.route, busy: true, problem: null };
+  stepsState.attempt = attempt;
+  redraw();
+  try {
+    const path = apiPath`config/${application}/history/undo?version=${version}`;
+    const preview = await callApi('GET', path);
+    if (preview.changes.length === 0) {
+      attempt.problem = () => t('config.undo.empty');
+    } else if (attempt === currentAttempt()) {
+      askUndo(preview, onChanged);
+    }
+  } catch (error) {
+    attempt.problem = () => describeRefusal(error);
+  }
+  attempt.busy = false;
+  redraw();
+  requestAnimationFrame(() =>
+    document.getElementById('undo-problem')?.scrollIntoView({ block: 'nearest' }),
+  );
+}
+
+/** The server words its refusals in English. */
+function describeRefusal(error) {
+  if (error.status === 0) {
+    return t('config.undo.unanswered');
+  }
+  return html`<span lang="en">${breakable(error.message)}</span>`;
+}
+
+function renderChangedKey(application, change) {
+  const name = change.profile ? application + ',' + change.profile : application;
+  return html`<li>
+    <a href=${link('config', [name, change.key])}>${renderStepKey(change)}</a>
+    ${change.deleted ? html`<span class="pill warn">${t('config.gone')}</span>` : nothing}
+  </li>`;
+}
+
+function renderChangedKeys(application, { version, changes }) {
+  const renderKeys = () =>
+    changes.toSorted(byKey).map((change) => renderChangedKey(application, change));
+  if (changes.length <= MAX_UNFOLDED_KEYS) {
+    return html`<ul>
+      ${renderKeys()}
+    </ul>`;
+  }
+  const { open } = stepsState;
+  const onToggle = ({ target }) => {
+    if (target.open) {
+      open.add(version);
+    } else {
+      open.delete(version);
+    }
+    redraw();
+  };
+  const deleted = changes.filter((change) => change.deleted).length;
+  const badge = html`<span class="pill warn">${t('config.step.deleted', { deleted })}</span>`;
+  return html`<details ?open=${open.has(version)} @toggle=${onToggle}>
+    <summary>
+      ${t('config.count', { count: changes.length })} ${deleted > 0 ? badge : nothing}
+    </summary>
+    <ul class="many">
+      ${open.has(version) ? renderKeys() : nothing}
+    </ul>
+  </details>`;
+}
+
+function renderStep(application, step, onChanged) {
+  const { version } = step;
+  const attempt = currentAttempt()?.version === version ? currentAttempt() : null;
+  const undoButton = html`<button
+    class="quiet small"
+    aria-label=${t('config.undo.label', { version })}
+    @click=${() => previewUndo(application, version, onChanged)}
+  >
+    ${t('config.undo')}${attempt?.busy ? ' …' : nothing}
+  </button>`;
+  return html`<tr class=${attempt?.problem ? 'refused' : nothing}>
+      <td class="short" data-label=${t('config.version')}><code>${version}</code></td>
+      <td class="short" data-label=${t('config.at')}>${formatTime(step.at)}</td>
+      <td data-label=${t('config.by')}>${renderWriter(step)}</td>
+      <td class="changed" data-label=${t('config.properties')}>
+        ${renderChangedKeys(application, step)}
+      </td>
+      <td class="acts">${hasRole('operator') ? undoButton : nothing}</td>
+    </tr>
+    ${attempt?.problem ? renderUndoProblem(attempt) : nothing}`;
+}
+
+function renderUndoProblem({ problem }) {
+  return html`<tr>
+    <td colspan="5" id="undo-problem">
+      <p class="note bad" role="alert"><strong>${t('config.undo.refused')}</strong> ${problem()}</p>
+    </td>
+  </tr>`;
+}
+
+function renderOlderSteps(shown, total, onChanged) {
+  if (shown >= total) {
+    return nothing;
+  }
+  const showOlder = () => {
+    stepsState.limit = Math.min(MAX_STEPS, 4 * stepsState.limit);
+    onChanged();
+  };
+  const button = html`<button class="quiet" @click=${showOlder}>
+    ${t('config.steps.older')}
+  </button>`;
+  return html`<div class="buttons older">
+    <span class="soft">${t('config.steps.shown', { shown, total })}</span>
+    ${shown < MAX_STEPS ? button : nothing}
+  </div>`;
+}
+
+/** Renders the answer of loadSteps(). Calls onChanged when the steps must be loaded again. */
+export function renderSteps(name, { application, total, steps }, onChanged) {
+  if (steps.length === 0) {
+    return html`<p class="empty">${t('config.steps.none', { application: name })}</p>`;
+  }
+  return html`<p class="soft">${t('config.steps.about')}</p>
+    <table class="steps stack" aria-label=${t('config.steps')}>
+      <thead>
+        <tr>
+          <th scope="col">${t('config.version')}</th>
+          <th scope="col">${t('config.at')}</th>
+          <th scope="col">${t('config.by')}</th>
+          <th scope="col">${t('config.properties')}</th>
+          <th scope="col"><span class="unseen">${t('config.actions')}</span></th>
+        </tr>
+      </thead>
+      <tbody>
+        ${repeat(
+          steps,
+          ({ version }) => version,
+          (step) => renderStep(application, step, onChanged),
+        )}
+      </tbody>
+    </table>
+    ${renderOlderSteps(steps.length, total, onChanged)}`;
 }

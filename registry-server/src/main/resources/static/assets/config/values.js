@@ -6,7 +6,7 @@ import { redraw } from '../store.js';
 import { link } from '../router.js';
 import { hasRole } from '../session.js';
 import { breakable } from './breakable.js';
-import { askEdit, askRemove } from './changes.js';
+import { askEdit, askRemove, byKey } from './changes.js';
 import { renderWriter } from './history.js';
 import { STATES, renderUsageBadge, renderInstancesByState, worstState } from './usage.js';
 
@@ -19,9 +19,6 @@ const PROBLEMS = ['REFUSED', 'RESTART', 'OVERRIDDEN', 'UNREAD'];
 /** The number of characters of a value that a closed row shows at most. */
 const PREVIEW_LENGTH = 200;
 
-/** Sorts routes[2] before routes[10]. */
-const KEY_COLLATOR = new Intl.Collator('en', { numeric: true });
-
 /** The filter and the open rows. They last until the user selects another application. */
 let viewState = null;
 
@@ -32,7 +29,7 @@ function rank({ usage }) {
 }
 
 function problemsFirst(a, b) {
-  return rank(a) - rank(b) || KEY_COLLATOR.compare(a.key, b.key);
+  return rank(a) - rank(b) || byKey(a, b);
 }
 
 function matches({ key, value, usage }) {
@@ -186,10 +183,14 @@ function renderTable(application, found, onChanged) {
   </table>`;
 }
 
-/** Renders the values of an application. Calls onChanged after the user has changed a value. */
-export function renderValues({ application, properties }, onChanged) {
-  if (viewState?.application !== application) {
-    viewState = { application, words: '', state: '', open: new Set() };
+/**
+ * Renders the values of an application. The filter begins with the search that has led here, if
+ * any. Calls onChanged after the user has changed a value.
+ */
+export function renderValues({ application, properties }, search, onChanged) {
+  const isNewSearch = search !== undefined && search !== viewState?.search;
+  if (viewState?.application !== application || isNewSearch) {
+    viewState = { application, search, words: search ?? '', state: '', open: new Set() };
   }
   const all = Object.entries(properties).map(([key, property]) => ({ ...property, key }));
   if (all.length === 0) {

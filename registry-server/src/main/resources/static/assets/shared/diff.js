@@ -111,6 +111,19 @@ export function renderDiff(before, after) {
   </div>`;
 }
 
+/** Renders only the lines, for an element of the class diff. One of the texts may be absent. */
+export function renderDiffLines(before, after) {
+  const wholeText = (sign, text) =>
+    text.split('\n').map((line) => renderLine({ sign, text: line }));
+  if (before == null) {
+    return wholeText('+', after);
+  }
+  if (after == null) {
+    return wholeText('-', before);
+  }
+  return diffLines(before, after).map(renderLine);
+}
+
 /** Renders one line. Whitespace inside its element is visible. */
 function renderLine({ sign, text }) {
   const marker = html`<span aria-hidden="true">${sign}</span>`;

@@ -85,7 +85,7 @@ class ConfigValuesIT {
 			Locator warning = console.text(ConfigScene.ROUTES + " hides 4 elements");
 			assertThat(warning).hasCount(1);
 			assertThat(warning).isInViewport();
-			console.main().getByRole(AriaRole.SEARCHBOX).fill("jdbc");
+			console.main().getByLabel("Filter by name or value").fill("jdbc");
 			assertThat(keys(console)).hasCount(2);
 			assertThat(warning).isInViewport();
 		}
@@ -94,7 +94,7 @@ class ConfigValuesIT {
 	@Test
 	void theFilterFindsNamesValuesAndStates() {
 		try (ConsolePage console = open("en", 1280)) {
-			Locator filter = console.main().getByRole(AriaRole.SEARCHBOX);
+			Locator filter = console.main().getByLabel("Filter by name or value");
 			filter.fill("routes[1] STRIPPREFIX");
 			assertThat(keys(console)).hasText(new String[] { ConfigScene.ROUTES + "[1].filters[0]" });
 			assertThat(console.text("1 of 60 properties")).isVisible();
@@ -112,7 +112,7 @@ class ConfigValuesIT {
 	void theFilterTheFocusAndOpenDetailsSurviveUpdates() throws Exception {
 		String key = "resilience4j.circuitbreaker.instances.visits.slidingWindowSize";
 		try (ConsolePage console = open("en", 1280)) {
-			Locator filter = console.main().getByRole(AriaRole.SEARCHBOX);
+			Locator filter = console.main().getByLabel("Filter by name or value");
 			filter.pressSequentially("sliding");
 			scene.store(key + "=400");
 			assertThat(console.row(key)).containsText("400");

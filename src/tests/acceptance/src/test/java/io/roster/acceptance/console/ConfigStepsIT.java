@@ -1,0 +1,207 @@
+package io.roster.acceptance.console;
+
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import io.roster.acceptance.ApiKeys;
+import io.roster.acceptance.Http;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+
+/** The search across applications, their steps, and large steps in the audit trail. */
+@NullMarked
+@Tag("console")
+class ConfigStepsIT {
+
+	private static final String OPERATOR = ApiKeys.random();
+
+	private static final String VIEWER = ApiKeys.random();
+
+	private static final int PHONE = 360;
+
+	private static CallScene server;
+
+	private static Chromium chromium;
+
+	private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
+
+	@BeforeAll
+	static void start(@TempDir Path folder) {
+		server = new CallScene(folder,
+				Stream
+					.concat(ApiKeys.properties(0, "ann", "operator", OPERATOR),
+							ApiKeys.properties(1, "vic", "viewer", VIEWER))
+					.toArray(String[]::new));
+		chromium = new Chromium();
+		server.connect();
+	}
+
+	@AfterAll
+	static void stop() {
+		try (CallScene first = server; Chromium second = chromium) {
+			// Closes both, even if one of them fails.
+		}
+	}
+
+	@AfterEach
+	void noScriptHasFailed() {
+		assertThat(this.scriptErrors).isEmpty();
+	}
+
+	@Test
+	void oneSearchFindsNamesKeysAndValues() {
+		write("cart", "start", set("cache.host", "Redis2.example"), set("colour", "red"));
+		write("stock,prod", "start", set("redis2.enabled", "<b>yes</b> (a+b)"));
+		write("redis2-proxy", "start", set("port", "6379"));
+		try (ConsolePage console = open("config/cart", VIEWER)) {
+			search(console).pressSequentially("redis2");
+			assertThat(console.text("2 matching properties in 2 applications")).isVisible();
+			assertThat(search(console)).isFocused();
+			assertThat(console.main().locator(".applications a")).hasText(new String[] { "redis2-proxy" });
+			assertThat(console.row("cart").locator("mark")).hasText("Redis2");
+			assertThat(console.row("stock,prod")).containsText("<b>yes</b>");
+			assertThat(console.findings()).isEmpty();
+
+			link(console, "cart").click();
+			assertThat(console.text("1 of 2 properties")).isVisible();
+			console.page().goBack();
+			assertThat(search(console)).hasValue("redis2");
+
+			search(console).fill("(a+b");
+			assertThat(console.main().locator("mark")).hasText("(a+b");
+			search(console).fill("nowhere");
+			assertThat(console.text("No application name, property or value contains “nowhere”.")).isVisible();
+			search(console).clear();
+			assertThat(link(console, "stock,prod")).isVisible();
+		}
+	}
+
+	@Test
+	void aStepIsUndoneAfterItsDifferenceIsShown() {
+		write("orders", "start", set("limit", "10"), set("old", "kept"));
+		String release = write("orders", "release 7", set("limit", "99"), set("new", "added"),
+				"{\"key\":\"old\",\"delete\":true}");
+		try (ConsolePage console = open("config/orders", OPERATOR)) {
+			link(console, "Steps").click();
+			assertThat(console.row("release 7")).containsText("ann");
+			console.button("Undo step " + release).click();
+			assertThat(console.dialog().locator(".minus")).containsText(new String[] { "99", "added" });
+			assertThat(console.dialog().locator(".plus")).containsText(new String[] { "10", "kept" });
+			assertThat(console.findings()).isEmpty();
+			console.dialog().getByLabel("Reason").fill("it drops orders");
+			console.agree("Undo the step");
+			assertThat(console.row("it drops orders")).containsText("limit");
+
+			link(console, "Properties").click();
+			assertThat(console.main().locator(".values .value")).hasText(new String[] { "10", "kept" });
+		}
+	}
+
+	@Test
+	void aRefusalNamesItsCauseBeforeAndAfterThePreview() {
+		String first = write("billing", "start", set("rate", "1"));
+		String second = write("billing", "raise", set("rate", "2"));
+		try (ConsolePage console = open("config/billing?tab=steps", OPERATOR)) {
+			console.button("Undo step " + first).click();
+			assertThat(console.row("Nothing was undone.")).containsText("rate");
+			assertThat(console.dialog()).hasCount(0);
+
+			console.button("Undo step " + second).click();
+			console.dialog().getByLabel("Reason").fill("too high");
+			write("billing", "meanwhile", set("rate", "3"));
+			console.press(console.dialog(), "Undo the step");
+			assertThat(console.dialog().getByRole(AriaRole.ALERT)).containsText("rate");
+			console.agree("Cancel");
+			link(console, "Properties").click();
+			assertThat(console.main().locator(".values .value")).hasText("3");
+		}
+	}
+
+	@Test
+	void aViewerPagesThroughTheStepsAndCannotUndo() {
+		IntStream.rangeClosed(1, 26).forEach((n) -> write("maps", "level " + n + ".", set("zoom-" + n, "on")));
+		try (ConsolePage console = open("config/maps?tab=steps", VIEWER)) {
+			assertThat(console.text("The latest 25 of 26 steps")).isVisible();
+			console.button("Show older steps").click();
+			assertThat(console.row("level 1.")).isVisible();
+			assertThat(console.main().getByRole(AriaRole.BUTTON)).hasCount(0);
+		}
+	}
+
+	@Test
+	void largeStepsStayReadableAndHideNoEarlierChange() {
+		write("prices", "before the imports", set("currency", "EUR"));
+		importRules("import 1");
+		importRules("import 2");
+		String last = importRules("import 3");
+		try (ConsolePage console = open("audit", OPERATOR)) {
+			assertThat(console.row("before the imports")).isInViewport();
+			assertThat(console.row("import 1").locator("summary")).containsText("At least");
+			assertThat(console.row("import 3").locator("summary")).hasText("400 properties in one step");
+			console.row("import 3").locator("summary").click();
+			assertThat(console.row("import 3").getByRole(AriaRole.LISTITEM)).hasCount(400);
+			assertThat(console.findings()).isEmpty();
+
+			console.page().setViewportSize(PHONE, 900);
+			link(console, "prices").first().click();
+			assertThat(console.text("A step is one change")).isVisible();
+			console.row("import 3").locator("summary").click();
+			assertThat(console.row("import 3").getByRole(AriaRole.LISTITEM)).hasCount(400);
+			assertThat(console.row("import 3").boundingBox().height).isLessThan(600);
+			assertThat(console.width()).isEqualTo(PHONE);
+			console.button("Undo step " + last).click();
+			assertThat(console.dialog()).containsText("400 properties get their earlier value");
+			assertThat(console.button("Undo the step")).isInViewport();
+		}
+	}
+
+	private ConsolePage open(String address, String key) {
+		ConsolePage console = ConsolePage.open(chromium.browser(), server.uri(""));
+		console.page().onPageError(this.scriptErrors::add);
+		console.go(address).signIn(key);
+		return console;
+	}
+
+	private static Locator search(ConsolePage console) {
+		return console.main().getByLabel("Search applications");
+	}
+
+	private static Locator link(ConsolePage console, String name) {
+		return console.main().getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(name).setExact(true));
+	}
+
+	private static String importRules(String name) {
+		return write("prices", name,
+				IntStream.range(0, 400).mapToObj((n) -> set("rules.rule-" + n, name + "/" + n)).toArray(String[]::new));
+	}
+
+	private static String set(String key, String value) {
+		return "{\"key\":\"%s\",\"value\":\"%s\"}".formatted(key, value);
+	}
+
+	/** Writes a step, and returns its version. */
+	private static String write(String application, String reason, String... changes) {
+		String json = "{\"reason\":\"%s\",\"changes\":[%s]}".formatted(reason, String.join(",", changes));
+		Http.Answer answer = Http.send(HttpRequest.newBuilder(server.uri("/api/v1/config/" + application))
+			.header("Authorization", "Bearer " + OPERATOR)
+			.header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString(json)));
+		assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+		return answer.json().path("version").asString();
+	}
+
+}
