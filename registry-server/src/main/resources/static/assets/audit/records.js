@@ -2,6 +2,7 @@
 // changes on this server.
 
 import { callApi } from '../api.js';
+import { displayLockName } from '../model.js';
 import { link } from '../router.js';
 
 const MAX_LOCK_RECORDS = 2_000;
@@ -96,7 +97,7 @@ function fromLockRecord(record) {
     at: Date.parse(at),
     what: actionOf(record),
     area: 'LOCK',
-    subject: lock,
+    subject: displayLockName(lock),
     detail: owner,
     href: link('locks', [lock]),
     by,

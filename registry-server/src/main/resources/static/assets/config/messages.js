@@ -88,8 +88,8 @@ addMessages({
     'config.search.names': '{count} {count|application has|applications have} a matching name',
     'config.search.found': '{total} matching {total|property|properties} in {applications} ' +
       '{applications|application|applications}',
-    'config.search.cut': 'The first {shown} of {total} matching properties. Search for a longer ' +
-      'text to see every application.',
+    'config.search.cut': '{shown} of {total} matching properties, with at least one of each ' +
+      'application. Search for a longer text to see all.',
     'config.search.old': 'The server that answered is too old to search properties and values.',
     'config.properties': 'Properties',
     'config.steps': 'Steps',
@@ -192,8 +192,8 @@ addMessages({
     'config.search.none': '没有应用名称、配置项或值包含“{text}”。',
     'config.search.names': '{count} 个应用的名称匹配',
     'config.search.found': '找到 {total} 个配置项，分布在 {applications} 个应用中',
-    'config.search.cut': '共 {total} 个配置项匹配，仅显示前 {shown} 个。' +
-      '请输入更长的内容，以查看所有相关应用。',
+    'config.search.cut': '共 {total} 个配置项匹配，仅显示 {shown} 个，每个应用至少一个。' +
+      '请输入更长的内容，以查看全部。',
     'config.search.old': '响应请求的服务器版本过旧，无法搜索配置项和值。',
     'config.properties': '配置项',
     'config.steps': '变更记录',

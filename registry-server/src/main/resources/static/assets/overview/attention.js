@@ -7,6 +7,7 @@ import { link } from '../router.js';
 import { hasRole } from '../session.js';
 import { redraw } from '../store.js';
 import {
+  displayLockName,
   vanishedServices,
   flappingEndpoints,
   parseLaneName,
@@ -182,8 +183,6 @@ export function loadWarnings() {
     unreachableChecks = checks.unreachable ?? [];
   });
 }
-
-export { loadWarnings as loadAccessWarnings };
 
 /**
  * Passes a resource to a function, or an empty object if the user lacks the role. Keeps the
@@ -422,7 +421,7 @@ function blockingHolders() {
     .filter((queue) => !deadlocked.has(queue.name))
     .sort((a, b) => waited(b) - waited(a));
   return [...Map.groupBy(blocked, ({ holder }) => holder)].map(([holder, queues]) => {
-    const lock = queues[0].name;
+    const lock = displayLockName(queues[0].name);
     const longest = formatDuration(waited(queues[0]));
     let subject = lock;
     let href = link('locks', [lock]);

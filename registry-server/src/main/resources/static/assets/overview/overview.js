@@ -6,7 +6,7 @@ import { redraw } from '../store.js';
 import { link, replaceRoute, withParameter } from '../router.js';
 import * as model from '../model.js';
 import { displayLockName, liveData } from '../model.js';
-import { findProblems, loadAccessWarnings } from './attention.js';
+import { findProblems, loadWarnings } from './attention.js';
 import { renderActivityChart, selectedPeriod } from './lanes.js';
 import { renderCallGraph } from '../calls/calls.js';
 import { renderActivityList, groupActivity, clipToPeriod } from '../shared/activity.js';
@@ -81,10 +81,10 @@ let timer = null;
 export function enter() {
   rowLimit = INITIAL_ROWS;
   if (timer === null) {
-    loadAccessWarnings();
+    loadWarnings();
     timer = setInterval(() => {
       if (!document.hidden) {
-        loadAccessWarnings();
+        loadWarnings();
       }
     }, ACCESS_POLL_INTERVAL_MS);
   }

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "FoundProperties", description = "The properties whose key or value contains a text.")
 record FoundProperties(@Schema(description = "The number of all matches", example = "1") int total,
-		@Schema(description = "The first 200, by application and key") List<Match> properties) {
+		@Schema(description = "The first 200, and the first of each further application") List<Match> properties) {
 
 	private static final int MAX_LISTED = 200;
 
@@ -31,7 +31,14 @@ record FoundProperties(@Schema(description = "The number of all matches", exampl
 				}
 			});
 		}
-		return new FoundProperties(matches.size(), matches.stream().limit(MAX_LISTED).toList());
+		List<Match> listed = new ArrayList<>();
+		for (Match match : matches) {
+			if (listed.size() < MAX_LISTED
+					|| !match.application().equals(listed.get(listed.size() - 1).application())) {
+				listed.add(match);
+			}
+		}
+		return new FoundProperties(matches.size(), listed);
 	}
 
 	@Schema(name = "FoundProperty", description = "A stored property.")

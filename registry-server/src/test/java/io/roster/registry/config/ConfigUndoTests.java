@@ -161,9 +161,10 @@ class ConfigUndoTests extends AbstractServerTests {
 					.collect(Collectors.joining(",")));
 		assertThat(this.api.json("/api/v1/config?search=NEEDLE").get("found").findValuesAsString("application"))
 			.containsExactly("sought", "sought,dev");
+		step("sought-too", "{'key':'hay','value':'1'}");
 		JsonNode many = this.api.json("/api/v1/config?search=hay").get("found");
-		assertThat(many.get("total").asInt()).isEqualTo(201);
-		assertThat(many.get("properties")).hasSize(200);
+		assertThat(many.get("total").asInt()).isEqualTo(202);
+		assertThat(many.findValuesAsString("application")).hasSize(201).endsWith("sought-too");
 		assertThat(this.api.json("/api/v1/config").has("found")).isFalse();
 	}
 

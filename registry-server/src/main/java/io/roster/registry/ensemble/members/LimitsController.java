@@ -50,8 +50,8 @@ class LimitsController {
 	 * queries the members for their use of {@code maxClientCnxns}. Returns the limits
 	 * that are at least 80% used, and those that could not be checked.
 	 */
-	@Operation(summary = "List the limits of ZooKeeper that are near",
-			description = "Checks the lists of instances and reports, and the connections from one address.")
+	@Operation(summary = "List the limits that are near",
+			description = "Checks the limits of ZooKeeper, of this server and of the lock service.")
 	@GetMapping("/api/v1/ensemble/limits")
 	LimitsView limits(HttpServletRequest request) {
 		List<LimitUsage> near = new ArrayList<>(this.ownLimits.near());

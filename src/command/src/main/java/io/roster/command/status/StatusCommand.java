@@ -17,6 +17,7 @@ import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.api.InstanceEvent;
 import io.roster.command.api.Instances;
+import io.roster.command.api.Locks;
 import io.roster.command.config.ValueUsage;
 import io.roster.command.locks.TaskReport;
 import io.roster.command.services.CallOverview;
@@ -338,8 +339,10 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			for (JsonObject deadlock : Api.entries(api.get("/lock-service/deadlocks"), "deadlocks")) {
 				List<String> names = getStrings(deadlock, "locks");
 				deadlocked.addAll(names);
-				addFinding(CRITICAL, "Deadlock: %s wait for each other. The locks: %s."
-					.formatted(String.join(", ", getStrings(deadlock, "owners")), String.join(", ", names)));
+				addFinding(CRITICAL,
+						"Deadlock: %s wait for each other. The locks: %s.".formatted(
+								String.join(", ", getStrings(deadlock, "owners")),
+								Locks.displayName(String.join(", ", names))));
 			}
 		}
 		catch (Failure ex) {
@@ -384,7 +387,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 		String longest = Terminal.formatDuration(Duration.ofMillis(longestMs));
 		if (locks.size() == 1) {
 			return "%s holds the lock %s. Others have waited for it for %s.".formatted(holder,
-					locks.get(0).getString("name"), longest);
+					Locks.displayName(locks.get(0).getString("name")), longest);
 		}
 		return "%s holds %d locks that others wait for, the longest for %s.".formatted(holder, locks.size(), longest);
 	}
