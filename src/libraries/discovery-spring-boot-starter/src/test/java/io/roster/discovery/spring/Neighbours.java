@@ -24,6 +24,9 @@ public final class Neighbours implements AutoConfigurationImportFilter, Environm
 	/** Micrometer Tracing on OpenTelemetry. It exports nothing. */
 	public static final String TRACING = "neighbours.tracing=true";
 
+	/** The discovery starter of Nacos, without its registration, which would connect. */
+	public static final String NACOS = "neighbours.nacos=true";
+
 	/**
 	 * For a test that starts dozens of applications, which neither call nor serve. They
 	 * have no HTTP, JSON or metrics.
@@ -35,7 +38,8 @@ public final class Neighbours implements AutoConfigurationImportFilter, Environm
 			".boot.micrometer.", ".cloud.gateway.", ".cloud.openfeign.");
 
 	private static final Map<String, List<String>> PARTS_OF_NAMES = Map.of("neighbours.resilience4j",
-			List.of(".resilience4j.", "Resilience4J"), "neighbours.tracing", List.of(".tracing.", ".opentelemetry."));
+			List.of(".resilience4j.", "Resilience4J"), "neighbours.tracing", List.of(".tracing.", ".opentelemetry."),
+			"neighbours.nacos", List.of("com.alibaba."));
 
 	private List<String> off = List.of();
 
@@ -46,6 +50,7 @@ public final class Neighbours implements AutoConfigurationImportFilter, Environm
 			.filter((library) -> !environment.getProperty(library.getKey(), Boolean.class, false))
 			.flatMap((library) -> library.getValue().stream())
 			.collect(Collectors.toCollection(ArrayList::new));
+		this.off.add(".nacos.registry.");
 		if (environment.getProperty("neighbours.few", Boolean.class, false)) {
 			this.off.addAll(FOR_REQUESTS);
 		}
