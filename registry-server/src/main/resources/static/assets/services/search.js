@@ -33,7 +33,11 @@ export function metadataOf(instance) {
   return Object.entries(instance?.metadata ?? {}).map(([key, value]) => key + '=' + value);
 }
 
-export const wordsOf = (text) => text.toLowerCase().split(/\s+/).filter(Boolean);
+/** Splits a search. The console shows an IPv6 address without the brackets of [::1]:80. */
+export function wordsOf(text) {
+  const words = text.toLowerCase().split(/\s+/).filter(Boolean);
+  return words.map((word) => word.replace(/^\[(.*:.*)\](?=:\d*$|$)/, '$1'));
+}
 
 /** Pads the numbers, so that 10.0.0.9 sorts before 10.0.0.10. Faster than a collator. */
 const sortKeyOf = (text) => text.replace(/\d+/g, (digits) => digits.padStart(10, '0'));

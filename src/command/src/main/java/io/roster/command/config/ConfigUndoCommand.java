@@ -56,6 +56,10 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 		diff.json().put("dryRun", this.options.dryRun);
 		terminal().print(Terminal.escape("Undo of " + ConfigSteps.describe(diff.json().getObject("step")) + ":"));
 		diff.print(terminal(), diff.application());
+		if (!diff.hasChanges()) {
+			terminal().printError("warning: this step has changed no value. For an earlier value, "
+					+ "see: roster config history APPLICATION KEY");
+		}
 		if (this.options.dryRun) {
 			terminal().print("This is a dry run. Nothing was changed.");
 			ValueUsage.warnIfNoInstances(stored, terminal());

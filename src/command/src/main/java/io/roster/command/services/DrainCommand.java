@@ -60,6 +60,10 @@ public final class DrainCommand extends StatusChangeCommand {
 			terminal().printError("warning: these services %s no usable instance: %s".formatted(verb,
 					String.join(", ", report.lastOf())));
 		}
+		if (!report.leftWithOwnStatus().isEmpty()) {
+			terminal().printError("warning: these instances are not drained, and get requests when they recover: "
+					+ String.join(", ", report.leftWithOwnStatus()));
+		}
 		report.requireNoFailures(terminal());
 	}
 

@@ -69,6 +69,17 @@ record HostReport(JsonObject json) {
 		return count;
 	}
 
+	/**
+	 * Returns the instances that were left alone with a status that no operator has set.
+	 */
+	List<String> leftWithOwnStatus() {
+		return withOutcome("UNCHANGED").stream()
+			.map((entry) -> entry.getObject("instance"))
+			.filter((instance) -> instance.getObject("statusSetting") == null)
+			.map((instance) -> instance.getString("name") + " " + Instances.address(instance))
+			.toList();
+	}
+
 	private String summary() {
 		String change = "%d of %s on %s to %s.".formatted(withOutcome("CHANGED").size(),
 				Terminal.formatCount(entries().size(), "instance"), this.json.getString("host"),

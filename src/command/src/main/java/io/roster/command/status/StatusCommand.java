@@ -206,7 +206,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 	private String checkServices(Api api, List<JsonObject> services) {
 		int instances = 0;
 		int up = 0;
-		int inspected = 0;
+		List<String> incomplete = new ArrayList<>();
 		for (JsonObject service : services) {
 			String name = service.getString("name");
 			int instanceCount = Math.max(0, service.getInt("instances"));
@@ -220,13 +220,23 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			if (instanceCount > 0 && upCount == 0) {
 				addFinding(CRITICAL, "%s: 0 of %d instances are up.".formatted(name, instanceCount));
 			}
-			if (upCount < instanceCount && inspected < MAX_LISTED) {
-				inspected++;
-				checkStatusOverrides(api, name);
+			if (upCount < instanceCount) {
+				incomplete.add(name);
 			}
 		}
+		checkStatusOverrides(api, incomplete);
 		return "%s, %s, %d up".formatted(Terminal.formatCount(services.size(), "service"),
 				Terminal.formatCount(instances, "instance"), up);
+	}
+
+	/** Each service takes a request, so only the first few are read. */
+	private void checkStatusOverrides(Api api, List<String> services) {
+		int earlierFindings = this.findings.size();
+		services.stream().limit(MAX_LISTED).forEach((service) -> checkStatusOverrides(api, service));
+		if (services.size() > MAX_LISTED && this.findings.size() > earlierFindings) {
+			addFinding(WARNING, "Instances of %s are not up. See: roster services"
+				.formatted(Terminal.formatCount(services.size() - MAX_LISTED, "more service")));
+		}
 	}
 
 	private void checkStatusOverrides(Api api, String service) {

@@ -92,7 +92,9 @@ class ConfigStepsTests {
 	void aStepThatChangedNothingIsNotWritten() {
 		this.server.answer("GET /config/shop/history/undo",
 				"{'application':'shop','step':{'version':'7'},'changes':[]}");
-		assertThat(this.server.run("config", "undo", "shop").lines()).endsWith("shop has these values already.");
+		Run run = this.server.run("config", "undo", "shop");
+		run.assertFailed(0, "has changed no value");
+		assertThat(run.out()).contains("shop has these values already.");
 		assertThat(this.server.calls()).doesNotContain(UNDO);
 	}
 

@@ -92,6 +92,13 @@ class HostCommandsTests {
 	}
 
 	@Test
+	void anInstanceThatMayRecoverOnADrainedHostIsNamed() {
+		this.server.answer(DRAIN, result("DRAINING", false, "",
+				entry("maps", "UNCHANGED", "OUT_OF_SERVICE").replace("{'by':'ann'}", "null")));
+		this.server.run("drain", "--host", "vm").assertFailed(0, "when they recover: maps vm:80");
+	}
+
+	@Test
 	void aRefusedDrainNamesTheServices() throws Exception {
 		this.server.answer(DRAIN, 409, "{'type':'urn:roster:problem:last-instances','services':['cart','maps']}");
 		Run run = this.server.run("drain", "--host", "vm", "--json");

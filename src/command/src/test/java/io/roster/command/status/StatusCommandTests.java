@@ -53,6 +53,16 @@ class StatusCommandTests {
 	}
 
 	@Test
+	void drainedServicesBeyondTheListedOnesAreCounted() {
+		this.server.answer("GET /services", "{'services':%s}"
+			.formatted(IntStream.range(0, 13).mapToObj("{'name':'s%d','instances':2,'up':1}"::formatted).toList()));
+		IntStream.range(0, 13).forEach((i) -> this.server.answer("GET /services/s" + i, """
+				{'instances':[{'id':'a','address':'vm','port':80,'status':'DRAINING',
+				'statusSetting':{'by':'ann','at':'2026-01-01T12:00:00Z'}}]}"""));
+		assertThat(this.server.run("status").out()).contains("s4 vm:80 is DRAINING", "8 more services are not up");
+	}
+
+	@Test
 	void aHealthyInstallationExitsWith0() {
 		assertThat(this.server.run("status").lines()).containsExactly("ZooKeeper  1 of 1 members answer, zk1 leads",
 				"Services   1 service, 2 instances, 2 up", "Calls      unknown (the server has an older version)",

@@ -71,7 +71,7 @@ class ScheduledTasksIT {
 	private static void checkConsole(ConsolePage console, DemoLocks locks) {
 		console.show("overview");
 		assertThat(console.main().locator(".figures").last())
-			.containsText(Pattern.compile("1\\s*lock in use\\s*1\\s*held"));
+			.containsText(Pattern.compile("1\\s*lock in use\\s*1\\s*holder"));
 		console.show("locks");
 		assertThat(console.text("1 lock in use")).isVisible();
 		assertThat(console.row("task:import:20260131")).containsText("ann");
