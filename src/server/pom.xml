@@ -129,7 +129,11 @@
                 </goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
-                  <commandlineArgs>-jar ${command.folder}/target/roster-command.jar manual</commandlineArgs>
+                  <arguments>
+                    <argument>-jar</argument>
+                    <argument>${command.folder}/target/roster-command.jar</argument>
+                    <argument>manual</argument>
+                  </arguments>
                   <outputFile>${project.build.directory}/roster.1</outputFile>
                 </configuration>
               </execution>
@@ -141,7 +145,11 @@
                 </goals>
                 <configuration>
                   <executable>${java.home}/bin/java</executable>
-                  <commandlineArgs>-jar ${command.folder}/target/roster-command.jar completion</commandlineArgs>
+                  <arguments>
+                    <argument>-jar</argument>
+                    <argument>${command.folder}/target/roster-command.jar</argument>
+                    <argument>completion</argument>
+                  </arguments>
                   <outputFile>${project.build.directory}/roster.bash</outputFile>
                 </configuration>
               </execution>

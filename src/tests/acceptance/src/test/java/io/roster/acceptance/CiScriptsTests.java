@@ -47,6 +47,17 @@ class CiScriptsTests {
 		assertThat(names).as("what no script selects").isEqualTo(byHand);
 	}
 
+	/** Maven splits these elements at spaces, which the folder of a checkout may have. */
+	@Test
+	void noCommandLineOfTheBuildHasAPathWithoutQuotes() throws IOException {
+		for (Path pom : files(".*pom\\.xml")) {
+			assertThat(find("<(?:commandlineArgs|argLine|[\\w-]+\\.jvm)>([^<]*)<", Files.readString(pom)))
+				.as(pom.toString())
+				.map((line) -> line.replaceAll("\"[^\"]*\"", ""))
+				.noneMatch((line) -> line.matches("(?is).*\\$\\{[\\w.]*(dir|directory|folder|home|repository)}.*"));
+		}
+	}
+
 	@ParameterizedTest
 	@CsvSource({ ".ci/run", ".ci/release" })
 	void thePageSaysWhatAScriptSelects(String script) throws IOException {
