@@ -79,7 +79,7 @@
     <spring-boot.version>4.0.10</spring-boot.version>
     <spring-cloud.version>2025.1.5</spring-cloud.version>
     <spring-cloud-zookeeper-config.version>5.0.1</spring-cloud-zookeeper-config.version>
-    <mybatis.version>3.5.19</mybatis.version>
+    <mybatis.version>3.5.20</mybatis.version>
     <mybatis-spring.version>4.0.0</mybatis-spring.version>
 
     <!-- The old ZooKeeper that tests run as a server and as a client. -->
@@ -651,7 +651,7 @@
               <dependency>
                 <groupId>org.apache.groovy</groupId>
                 <artifactId>groovy</artifactId>
-                <version>5.1.3</version>
+                <version>5.1.5</version>
               </dependency>
               <dependency>
                 <groupId>org.bouncycastle</groupId>

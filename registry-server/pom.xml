@@ -96,7 +96,7 @@
     <dependency>
       <groupId>org.webjars.npm</groupId>
       <artifactId>lit-html</artifactId>
-      <version>3.3.0</version>
+      <version>3.3.2</version>
       <scope>runtime</scope>
       <exclusions>
         <!-- Contains only TypeScript types. -->

@@ -408,7 +408,7 @@
               <dependency>
                 <groupId>org.apache.groovy</groupId>
                 <artifactId>groovy</artifactId>
-                <version>5.1.3</version>
+                <version>5.1.5</version>
               </dependency>
               <dependency>
                 <groupId>org.bouncycastle</groupId>

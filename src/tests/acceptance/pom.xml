@@ -673,7 +673,7 @@
       <properties>
         <openapi-generator.version>7.17.0</openapi-generator.version>
         <!-- The version that the generated client's pom requires. -->
-        <generated-client.jackson.version>2.19.2</generated-client.jackson.version>
+        <generated-client.jackson.version>2.19.4</generated-client.jackson.version>
       </properties>
       <build>
         <plugins>
