@@ -4,15 +4,12 @@ import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
@@ -245,7 +242,8 @@ final class DnsAnswers {
 			createCnameRecord(name, up).ifPresent((record) -> response.addRecord(record, Section.ANSWER));
 		}
 		if ((type == Type.SRV || any) && found.service()) {
-			up.forEach((instance) -> addSrvRecord(response, name, instance));
+			Function<Instance, String> namesInZone = this.resolver.targetsOf(found);
+			up.forEach((instance) -> addSrvRecord(response, name, instance, namesInZone));
 		}
 	}
 
@@ -261,7 +259,7 @@ final class DnsAnswers {
 			return Optional.empty();
 		}
 		for (Instance instance : instances) {
-			Name host = targetName(instance);
+			Name host = hostName(instance);
 			if (host != null && !host.equals(name)) {
 				return Optional.of(new CNAMERecord(name, DClass.IN, this.ttl, host));
 			}
@@ -269,8 +267,9 @@ final class DnsAnswers {
 		return Optional.empty();
 	}
 
-	private void addSrvRecord(Message response, Name name, Instance instance) {
-		Name target = targetName(instance);
+	private void addSrvRecord(Message response, Name name, Instance instance, Function<Instance, String> namesInZone) {
+		boolean hasIpAddress = createAddressRecord(name, instance).isPresent();
+		Name target = hasIpAddress ? parseName(namesInZone.apply(instance)) : hostName(instance);
 		Integer port = instance.port();
 		if (target == null || port == null) {
 			return;
@@ -282,41 +281,27 @@ final class DnsAnswers {
 		}
 	}
 
-	private @Nullable Name targetName(Instance instance) {
+	/**
+	 * Returns {@code null} if the address is not a valid host name, because Go reports an
+	 * error for the whole answer if one target is invalid.
+	 */
+	private static @Nullable Name hostName(Instance instance) {
 		String address = instance.address();
-		if (address == null) {
+		if (address == null || !DnsLabels.isHostName(address)) {
+			log.debug("The address of {} is not a valid host name", instance.path());
 			return null;
 		}
-		try {
-			if (parseIpAddress(address).isEmpty()) {
-				String absoluteName = address.endsWith(".") ? address : address + ".";
-				return Name.fromString(absoluteName);
-			}
-			String service = Stream.of(instance.name().split("\\.", -1))
-				.map(DnsAnswers::escape)
-				.collect(Collectors.joining("."));
-			return Name.fromString(escape(DnsNameResolver.label(instance)) + "." + service + "." + this.zone);
-		}
-		catch (TextParseException ex) {
-			// A service whose name is not valid in DNS is omitted.
-			log.debug("{} has no name in DNS", instance.path(), ex);
-			return null;
-		}
+		return parseName(address);
 	}
 
-	private static String escape(String label) {
-		StringBuilder escaped = new StringBuilder();
-		for (byte each : label.toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8)) {
-			int code = each & 0xff;
-			boolean plain = (code < 0x80 && Character.isLetterOrDigit(code)) || code == '-' || code == '_';
-			if (plain) {
-				escaped.append((char) code);
-			}
-			else {
-				escaped.append("\\%03d".formatted(code));
-			}
+	private static @Nullable Name parseName(String name) {
+		try {
+			return Name.fromString(name, Name.root);
 		}
-		return escaped.toString();
+		catch (TextParseException ex) {
+			log.debug("{} is not a valid DNS name", name, ex);
+			return null;
+		}
 	}
 
 	private Optional<Record> createAddressRecord(Name name, Instance instance) {

@@ -2,13 +2,16 @@ package io.roster.registry.compat.dns;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
@@ -23,18 +26,13 @@ import org.xbill.DNS.Name;
  * In the zone {@code roster.}, the names {@code bikesvc.roster.} and
  * {@code _bikesvc._tcp.roster.} refer to a service. So does
  * {@code _http._tcp.bikesvc.roster.}, with any protocol as the first label. The name
- * {@code bikesvc0000000010.bikesvc.roster.} refers to a single instance.
+ * {@code bikesvc0000000010.bikesvc.roster.} refers to a single instance, and so does the
+ * instance's {@linkplain DnsLabels#generatedLabel generated label} in the zone.
  */
 @RequiredArgsConstructor
 final class DnsNameResolver {
 
 	private static final Set<String> PROTOCOLS = Set.of("_tcp", "_udp");
-
-	/**
-	 * The maximum length of a label in bytes, as defined in
-	 * <a href="https://www.rfc-editor.org/rfc/rfc1035">RFC 1035</a>.
-	 */
-	private static final int MAX_LABEL_BYTES = 63;
 
 	private static final int MAX_NAME_LENGTH = 255;
 
@@ -42,7 +40,7 @@ final class DnsNameResolver {
 
 	private final Name zone;
 
-	private volatile NameIndex names = new NameIndex("", Map.of(), Set.of());
+	private volatile NameIndex names = new NameIndex("", Map.of(), Map.of(), Set.of());
 
 	/**
 	 * Resolves a name. A name that only exists as the parent of other names has a result
@@ -52,11 +50,50 @@ final class DnsNameResolver {
 	 */
 	Optional<Resolution> find(Name name) {
 		List<String> labels = relativeLabels(name);
-		Optional<Resolution> found = findServiceOrInstance(labels);
+		Optional<Resolution> found = findByGeneratedLabel(labels).or(() -> findServiceOrInstance(labels));
 		if (found.isEmpty() && hasDescendants(labels)) {
 			return Optional.of(new Resolution(List.of(), false));
 		}
 		return found;
+	}
+
+	/**
+	 * Returns a function that chooses the absolute name under which an SRV record lists
+	 * an instance with an IP address. The name consists of the id and the service's name
+	 * if that is a host name and leads to the instance's address. Otherwise, it has the
+	 * generated label.
+	 * @param service the result of resolving the service's name
+	 */
+	Function<Instance, String> targetsOf(Resolution service) {
+		Map<String, Instance> owners = ownersByIdLabel(service.instances());
+		return (instance) -> {
+			String label = DnsLabels.idLabel(instance);
+			Instance owner = Objects.requireNonNull(owners.get(label));
+			boolean leadsToAddress = owner.routable() && Objects.equals(owner.address(), instance.address());
+			String name = label + "." + instance.name().toLowerCase(Locale.ROOT);
+			if (leadsToAddress && DnsLabels.isHostLabel(label) && isUsableForInstance(name)) {
+				return name + "." + this.zone;
+			}
+			return DnsLabels.generatedLabel(instance) + "." + this.zone;
+		};
+	}
+
+	private boolean isUsableForInstance(String relativeName) {
+		return DnsLabels.isHostName(relativeName + "." + this.zone) && !isSrvName(List.of(relativeName.split("\\.")))
+				&& !currentNameIndex().services().containsKey(relativeName);
+	}
+
+	/**
+	 * Several instances can have the same label. The oldest one owns it, so that a new
+	 * instance does not change the target of another one.
+	 */
+	private static Map<String, Instance> ownersByIdLabel(List<Instance> instances) {
+		Map<String, Instance> owners = new HashMap<>();
+		for (Instance instance : instances) {
+			owners.merge(DnsLabels.idLabel(instance), instance,
+					(first, second) -> (second.czxid() < first.czxid()) ? second : first);
+		}
+		return owners;
 	}
 
 	/**
@@ -72,8 +109,7 @@ final class DnsNameResolver {
 	}
 
 	private Optional<Resolution> findServiceOrInstance(List<String> labels) {
-		boolean isSrvName = labels.size() >= 2 && labels.get(0).startsWith("_") && PROTOCOLS.contains(labels.get(1));
-		if (isSrvName) {
+		if (isSrvName(labels)) {
 			List<String> service = labels.subList(2, labels.size());
 			if (service.isEmpty()) {
 				service = List.of(labels.get(0).substring(1));
@@ -83,32 +119,32 @@ final class DnsNameResolver {
 		return findService(labels).map((each) -> new Resolution(each, true)).or(() -> findInstance(labels));
 	}
 
+	private static boolean isSrvName(List<String> labels) {
+		return labels.size() >= 2 && labels.get(0).startsWith("_") && PROTOCOLS.contains(labels.get(1));
+	}
+
 	private Optional<Resolution> findInstance(List<String> labels) {
 		if (labels.size() < 2) {
 			return Optional.empty();
 		}
 		List<Instance> instances = findService(labels.subList(1, labels.size())).orElse(List.of());
-		for (Instance instance : instances) {
-			if (label(instance).equals(labels.get(0))) {
-				return Optional.of(new Resolution(List.of(instance), false));
-			}
-		}
-		return Optional.empty();
+		return Optional.ofNullable(ownersByIdLabel(instances).get(labels.get(0)))
+			.map((instance) -> new Resolution(List.of(instance), false));
 	}
 
-	/**
-	 * Returns the first label of an instance's DNS name, which is its id in lower case.
-	 * If the id is too long for a label and begins with the service name, that prefix is
-	 * removed, since the following labels repeat it.
-	 */
-	static String label(Instance instance) {
-		String id = instance.id().toLowerCase(Locale.ROOT);
-		String service = instance.name().toLowerCase(Locale.ROOT);
-		boolean tooLong = id.getBytes(StandardCharsets.UTF_8).length > MAX_LABEL_BYTES;
-		if (tooLong && id.startsWith(service)) {
-			return id.substring(service.length());
+	private Optional<Resolution> findByGeneratedLabel(List<String> labels) {
+		if (labels.size() != 1) {
+			return Optional.empty();
 		}
-		return id;
+		String label = labels.get(0);
+		List<String> services = DnsLabels.parseServiceKey(label)
+			.map((key) -> currentNameIndex().servicesByKey().get(key))
+			.orElse(List.of());
+		return services.stream()
+			.flatMap((service) -> this.directory.instances(service).instances().stream())
+			.filter((instance) -> DnsLabels.generatedLabel(instance).equals(label))
+			.findFirst()
+			.map((instance) -> new Resolution(List.of(instance), false));
 	}
 
 	private Optional<List<Instance>> findService(List<String> labels) {
@@ -123,10 +159,12 @@ final class DnsNameResolver {
 		if (!index.revision().equals(this.directory.revision())) {
 			ServiceCatalog catalog = this.directory.services();
 			Map<String, List<String>> all = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+			Map<String, List<String>> byKey = new HashMap<>();
 			Set<String> parents = new HashSet<>();
 			for (ServiceCatalog.Entry service : catalog.services()) {
 				String name = service.name();
 				all.computeIfAbsent(name, (key) -> new ArrayList<>()).add(name);
+				byKey.computeIfAbsent(DnsLabels.serviceKey(name), (key) -> new ArrayList<>()).add(name);
 				// A znode name may be far longer than any DNS name, so only its end is
 				// indexed.
 				int from = name.length() - MAX_NAME_LENGTH;
@@ -134,7 +172,7 @@ final class DnsNameResolver {
 					parents.add(name.substring(dot + 1).toLowerCase(Locale.ROOT));
 				}
 			}
-			index = new NameIndex(catalog.revision(), all, parents);
+			index = new NameIndex(catalog.revision(), all, byKey, parents);
 			this.names = index;
 		}
 		return index;
@@ -163,9 +201,12 @@ final class DnsNameResolver {
 	 *
 	 * @param services case-insensitive map from a name to the exact names of the matching
 	 * services
+	 * @param servicesByKey the names of the services by their
+	 * {@linkplain DnsLabels#serviceKey key}
 	 * @param parents the lower-case names that have services below them
 	 */
-	private record NameIndex(String revision, Map<String, List<String>> services, Set<String> parents) {
+	private record NameIndex(String revision, Map<String, List<String>> services,
+			Map<String, List<String>> servicesByKey, Set<String> parents) {
 	}
 
 }
