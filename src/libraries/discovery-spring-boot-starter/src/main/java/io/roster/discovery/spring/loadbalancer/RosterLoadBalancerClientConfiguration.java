@@ -8,6 +8,8 @@ import io.roster.discovery.spring.RosterDiscoveryClient;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.loadbalancer.instances.DirectoryAwareCacheManager;
 import io.roster.discovery.spring.loadbalancer.instances.DirectoryInstanceListSupplier;
+import io.roster.discovery.spring.loadbalancer.instances.MergingDiscoveryClient;
+import io.roster.discovery.spring.loadbalancer.instances.MergingReactiveDiscoveryClient;
 import io.roster.discovery.spring.loadbalancer.instances.OtherRegistries;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +17,9 @@ import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
+import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
+import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -45,6 +49,8 @@ import org.springframework.core.type.AnnotatedTypeMetadata;
  */
 public class RosterLoadBalancerClientConfiguration {
 
+	private static final String REACTIVE_CLIENT = "rosterReactiveDiscoveryClient";
+
 	/**
 	 * Creates the {@link LeastRequestsLoadBalancer} for the service of this child
 	 * context. Lanes are honored unless {@code roster.lanes.enabled} is {@code false}.
@@ -61,8 +67,7 @@ public class RosterLoadBalancerClientConfiguration {
 	/**
 	 * Creates the default supplier, which combines the directory with the application's
 	 * other discovery clients. Spring Cloud's alternative suppliers
-	 * ({@code spring.cloud.loadbalancer.configurations}) use the {@code DiscoveryClient},
-	 * which also reads the directory.
+	 * ({@code spring.cloud.loadbalancer.configurations}) use a discovery client instead.
 	 */
 	@Bean
 	@Fallback
@@ -76,6 +81,46 @@ public class RosterLoadBalancerClientConfiguration {
 			.filter((client) -> !(client instanceof RosterDiscoveryClient))
 			.toList();
 		return new DirectoryInstanceListSupplier(service, lookup, new OtherRegistries(service, others));
+	}
+
+	/**
+	 * Creates the client for Spring Cloud's alternative suppliers, which look it up in
+	 * this context first. Returns {@code null} if the application's client is sufficient.
+	 */
+	@Bean(autowireCandidate = false)
+	@Conditional(OnAlternativeSupplier.class)
+	@Nullable DiscoveryClient rosterMergingDiscoveryClient(ApplicationContext context, ServiceLookup lookup) {
+		ApplicationContext application = Objects.requireNonNull(context.getParent());
+		DiscoveryClient client = application.getBeanProvider(DiscoveryClient.class).getIfUnique();
+		if (client instanceof CompositeDiscoveryClient composite && hasOnlyRostersLoadBalancer(context)) {
+			String service = LoadBalancerClientFactory.getName(context.getEnvironment());
+			return MergingDiscoveryClient.of(composite, service, lookup);
+		}
+		return null;
+	}
+
+	@Bean(autowireCandidate = false)
+	@Conditional(OnAlternativeSupplier.class)
+	@Nullable ReactiveDiscoveryClient rosterMergingReactiveDiscoveryClient(ApplicationContext context, ServiceLookup lookup) {
+		ApplicationContext application = Objects.requireNonNull(context.getParent());
+		if (!application.containsBean(REACTIVE_CLIENT) || !hasOnlyRostersLoadBalancer(context)) {
+			return null;
+		}
+		ReactiveDiscoveryClient client = application.getBeanProvider(ReactiveDiscoveryClient.class).getIfUnique();
+		if (client instanceof ReactiveCompositeDiscoveryClient composite) {
+			ReactiveDiscoveryClient roster = application.getBean(REACTIVE_CLIENT, ReactiveDiscoveryClient.class);
+			String service = LoadBalancerClientFactory.getName(context.getEnvironment());
+			return MergingReactiveDiscoveryClient.of(composite, roster, service, lookup);
+		}
+		return null;
+	}
+
+	/**
+	 * Another load balancer, such as Nacos's, may accept only one registry's instances.
+	 */
+	private static boolean hasOnlyRostersLoadBalancer(ApplicationContext context) {
+		String[] names = context.getBeanNamesForType(ReactorLoadBalancer.class, true, false);
+		return List.of(names).equals(List.of("rosterLoadBalancer"));
 	}
 
 	/**
@@ -105,6 +150,24 @@ public class RosterLoadBalancerClientConfiguration {
 		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
 			return LoadBalancerEnvironmentPropertyUtils.equalToOrMissingForClientOrDefault(context.getEnvironment(),
 					"configurations", "default");
+		}
+
+	}
+
+	/**
+	 * Matches if the {@code configurations} property selects another of Spring Cloud's
+	 * suppliers.
+	 */
+	static class OnAlternativeSupplier implements Condition {
+
+		private static final List<String> CONFIGURATIONS = List.of("zone-preference", "weighted", "subset",
+				"health-check", "request-based-sticky-session", "same-instance-preference", "api-version");
+
+		@Override
+		public boolean matches(ConditionContext context, AnnotatedTypeMetadata metadata) {
+			return CONFIGURATIONS.stream()
+				.anyMatch((value) -> LoadBalancerEnvironmentPropertyUtils
+					.equalToForClientOrDefault(context.getEnvironment(), "configurations", value));
 		}
 
 	}

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -45,15 +46,15 @@ public final class OtherRegistries {
 	 */
 	private static final long OUTDATED_NANOS = Duration.ofSeconds(90).toNanos();
 
-	private final String service;
-
-	private final List<DiscoveryClient> clients;
+	private final BooleanSupplier empty;
 
 	private final Mono<List<ServiceInstance>> instances;
 
 	private volatile List<ServiceInstance> lastResult = List.of();
 
 	private volatile long lastResultNanos = System.nanoTime();
+
+	private volatile boolean answered;
 
 	private volatile boolean failing;
 
@@ -71,26 +72,32 @@ public final class OtherRegistries {
 	 * failures is logged.
 	 */
 	public OtherRegistries(String service, List<DiscoveryClient> clients) {
-		this.service = service;
-		this.clients = clients;
-		this.instances = Mono
-			.fromCallable(() -> clients.stream().flatMap((client) -> client.getInstances(service).stream()).toList())
-			.subscribeOn(Schedulers.boundedElastic())
-			.timeout(QUERY_TIMEOUT)
-			.doOnNext((answer) -> {
-				this.lastResult = answer;
-				this.lastResultNanos = System.nanoTime();
-				this.failing = false;
-			})
-			.onErrorResume((failure) -> {
-				if (!this.failing) {
-					logger.warn("Another registry does not answer for {}: its last known instances are used", service,
-							failure);
-				}
-				this.failing = true;
-				return Mono.just(this.lastResult);
-			})
-			.cache(CACHE_DURATION);
+		this(service, Mono.fromCallable(() -> queryAll(clients, service)), () -> areEmpty(clients, service));
+	}
+
+	OtherRegistries(String service, Mono<List<ServiceInstance>> query) {
+		this(service, query, () -> false);
+	}
+
+	private OtherRegistries(String service, Mono<List<ServiceInstance>> query, BooleanSupplier empty) {
+		this.empty = empty;
+		this.instances = query.subscribeOn(Schedulers.boundedElastic()).timeout(QUERY_TIMEOUT).doOnNext((answer) -> {
+			this.lastResult = answer;
+			this.lastResultNanos = System.nanoTime();
+			this.answered = true;
+			this.failing = false;
+		}).onErrorResume((failure) -> {
+			if (!this.failing) {
+				logger.warn("Another registry does not answer for {}: its last known instances are used", service,
+						failure);
+			}
+			this.failing = true;
+			return Mono.just(this.lastResult);
+		}).cache(CACHE_DURATION);
+	}
+
+	private static List<ServiceInstance> queryAll(List<DiscoveryClient> clients, String service) {
+		return clients.stream().flatMap((client) -> client.getInstances(service).stream()).toList();
 	}
 
 	/**
@@ -99,8 +106,12 @@ public final class OtherRegistries {
 	 * properties currently list an instance.
 	 */
 	boolean isEmpty() {
-		for (DiscoveryClient client : this.clients) {
-			if (!(client instanceof SimpleDiscoveryClient) || !client.getInstances(this.service).isEmpty()) {
+		return this.empty.getAsBoolean();
+	}
+
+	private static boolean areEmpty(List<DiscoveryClient> clients, String service) {
+		for (DiscoveryClient client : clients) {
+			if (!(client instanceof SimpleDiscoveryClient) || !client.getInstances(service).isEmpty()) {
 				return false;
 			}
 		}
@@ -125,8 +136,23 @@ public final class OtherRegistries {
 		return Mono.just(merge(routable, all, getLastAndRefresh()));
 	}
 
-	private List<ServiceInstance> merge(List<ServiceInstance> routable, List<Instance> all,
-			List<ServiceInstance> others) {
+	/**
+	 * Returns the other registries' instances. Waits for a response only if there is no
+	 * recent one, and the last query has not failed.
+	 */
+	Mono<List<ServiceInstance>> recent() {
+		if (!this.failing && (!this.answered || isOld())) {
+			return this.instances;
+		}
+		Disposable unused = this.instances.subscribe();
+		return Mono.just(this.lastResult);
+	}
+
+	private boolean isOld() {
+		return System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
+	}
+
+	List<ServiceInstance> merge(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
 		if (others.isEmpty()) {
 			return routable;
 		}
@@ -160,13 +186,13 @@ public final class OtherRegistries {
 		return instances;
 	}
 
-	private static String endpoint(ServiceInstance instance) {
+	static String endpoint(ServiceInstance instance) {
 		return instance.getHost() + ':' + instance.getPort();
 	}
 
 	/** Discards an old result, because other programs may use its addresses by now. */
 	private List<ServiceInstance> getLastAndRefresh() {
-		boolean old = !this.failing && System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
+		boolean old = !this.failing && isOld();
 		Disposable unused = this.instances.subscribe();
 		return old ? List.of() : this.lastResult;
 	}

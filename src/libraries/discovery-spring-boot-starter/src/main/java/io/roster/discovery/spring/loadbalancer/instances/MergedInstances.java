@@ -1,0 +1,48 @@
+package io.roster.discovery.spring.loadbalancer.instances;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.roster.discovery.spring.ServiceLookup;
+import reactor.core.publisher.Mono;
+
+import org.springframework.cloud.client.ServiceInstance;
+
+/**
+ * Merges the instances of one service in the directory and in other registries, for
+ * Spring Cloud's suppliers. These suppliers cache a list, and filter it by its metadata.
+ * So the first list must be complete, and an instance in two registries keeps the
+ * description of the registry that precedes in Spring Cloud's order.
+ *
+ * @param directoryFirst whether Roster's discovery client precedes the other clients
+ */
+record MergedInstances(String service, ServiceLookup lookup, OtherRegistries others, boolean directoryFirst) {
+
+	/**
+	 * Returns the merged list, or an empty {@code Mono} if the directory has no instance
+	 * of any status.
+	 */
+	Mono<List<ServiceInstance>> get() {
+		return this.lookup.ready(this.service).then(Mono.defer(() -> {
+			if (this.lookup.all(this.service).instances().isEmpty()) {
+				return Mono.empty();
+			}
+			return this.others.recent().map(this::merge);
+		}));
+	}
+
+	private List<ServiceInstance> merge(List<ServiceInstance> inOthers) {
+		List<ServiceInstance> merged = this.others.merge(this.lookup.routable(this.service),
+				this.lookup.all(this.service).instances(), inOthers);
+		if (this.directoryFirst) {
+			return merged;
+		}
+		Map<String, ServiceInstance> byEndpoint = new HashMap<>();
+		for (ServiceInstance instance : inOthers) {
+			byEndpoint.put(OtherRegistries.endpoint(instance), instance);
+		}
+		return merged.stream().map((each) -> byEndpoint.getOrDefault(OtherRegistries.endpoint(each), each)).toList();
+	}
+
+}
