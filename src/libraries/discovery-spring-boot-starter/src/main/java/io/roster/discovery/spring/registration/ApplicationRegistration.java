@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -52,6 +54,11 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
 	private static final String REASON_KEY = InstanceData.STATUS_KEY + "_reason";
+
+	/**
+	 * Leaves the application one second to publish a change of its metadata.
+	 */
+	private static final Executor AFTER_TIME_TO_PUBLISH = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
 	private final Registrar registrar;
 
@@ -126,7 +133,30 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		}
 		added.instance = instance;
 		this.address.watchForChanges(instance.getAddress(), this::reconcileAll);
+		if (instance.getPayload() != null && instance.getPayload().getMetadata() instanceof ObservedMetadata metadata) {
+			metadata.setListener(() -> metadataChanged(added));
+		}
 		reconcile(added);
+	}
+
+	/**
+	 * Does not throw, because a change is correct if the application then calls
+	 * {@code register} or {@code setStatus} of its service registry.
+	 */
+	private synchronized void metadataChanged(AddedInstance added) {
+		if (added.registration != null && added.unpublishedChange == null) {
+			Throwable change = new IllegalStateException("The metadata was changed here");
+			added.unpublishedChange = change;
+			AFTER_TIME_TO_PUBLISH.execute(() -> reportIfUnpublished(added, change));
+		}
+	}
+
+	private synchronized void reportIfUnpublished(AddedInstance added, Throwable change) {
+		if (change.equals(added.unpublishedChange) && added.registration != null) {
+			logger.error("The metadata of {} was changed after its registration, so callers do not see the change. "
+					+ "Change it before the application is ready, or call ServiceRegistry.register(registration) "
+					+ "after the change", added.instance.getName(), change);
+		}
 	}
 
 	/**
@@ -137,6 +167,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		AddedInstance added = this.instances.remove(instance.getId());
 		if (added != null && added.registration != null) {
 			added.registration.close();
+			added.registration = null;
 		}
 	}
 
@@ -351,6 +382,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 			return;
 		}
 		InstanceData effective = currentData(added);
+		added.unpublishedChange = null;
 		if (added.registration == null) {
 			added.registration = this.registrar.register(Lanes.registeredName(added.instance.getName(), this.lane),
 					effective, options(added.instance));
@@ -417,6 +449,11 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		private ServiceInstance<ZookeeperInstance> instance;
 
 		private @Nullable Registration registration;
+
+		/**
+		 * The stack of the first change of the metadata since the last reconciliation.
+		 */
+		private @Nullable Throwable unpublishedChange;
 
 		AddedInstance(ServiceInstance<ZookeeperInstance> instance, @Nullable Integer localPort) {
 			this.instance = instance;

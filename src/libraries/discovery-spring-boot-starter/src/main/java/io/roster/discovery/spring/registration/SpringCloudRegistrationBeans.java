@@ -2,10 +2,13 @@ package io.roster.discovery.spring.registration;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
+import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistration;
+import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistrationAutoConfiguration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistry;
 
@@ -18,9 +21,16 @@ import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegis
  * <li>The auto-registration bean of a child context is removed if the application already
  * has a server. Otherwise, the child would register the same instance again, and
  * deregister it on close.</li>
+ * <li>The registration bean describes the instance from its creation on. Otherwise, it
+ * would have no name, no host and an immutable, empty map of metadata until the web
+ * server has started.</li>
  * </ul>
  */
-final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {
+final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor, BeanPostProcessor {
+
+	private static final String REGISTRATION_BEAN = "serviceInstanceRegistration";
+
+	private boolean usesDefaultRegistration;
 
 	/**
 	 * Marks Spring Cloud ZooKeeper's auto-registration, registry and registration beans
@@ -32,12 +42,38 @@ final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor {
 		markAsFallback(beans, ZookeeperAutoServiceRegistration.class);
 		markAsFallback(beans, ZookeeperServiceRegistry.class);
 		markAsFallback(beans, ZookeeperRegistration.class);
+		this.usesDefaultRegistration = hasDefaultRegistration(beans);
 		BeanFactory parent = beans.getParentBeanFactory();
 		if (parent != null && hasServer(parent)) {
 			for (String name : beans.getBeanNamesForType(ZookeeperAutoServiceRegistration.class, true, false)) {
 				((BeanDefinitionRegistry) beans).removeBeanDefinition(name);
 			}
 		}
+	}
+
+	/**
+	 * Makes Spring Cloud ZooKeeper's own registration bean build its description, and
+	 * observes the metadata. A bean of the application is left unchanged, because it may
+	 * already have a port.
+	 */
+	@Override
+	public Object postProcessAfterInitialization(Object bean, String beanName) {
+		boolean isDefault = this.usesDefaultRegistration && beanName.equals(REGISTRATION_BEAN);
+		if (isDefault && bean instanceof ZookeeperRegistration registration) {
+			if (registration.getServiceInstance().getPort() == null) {
+				// Spring Cloud replaces this port with that of the web server.
+				registration.setPort(0);
+			}
+			ZookeeperInstance payload = registration.getServiceInstance().getPayload();
+			payload.setMetadata(new ObservedMetadata(payload.getMetadata()));
+		}
+		return bean;
+	}
+
+	private static boolean hasDefaultRegistration(ConfigurableListableBeanFactory beans) {
+		return beans.containsBeanDefinition(REGISTRATION_BEAN)
+				&& ZookeeperAutoServiceRegistrationAutoConfiguration.class.getName()
+					.equals(beans.getBeanDefinition(REGISTRATION_BEAN).getFactoryBeanName());
 	}
 
 	private static void markAsFallback(ConfigurableListableBeanFactory beans, Class<?> type) {
