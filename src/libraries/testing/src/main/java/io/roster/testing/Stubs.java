@@ -17,9 +17,9 @@ import io.roster.discovery.registration.Registration;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The stubs of one service. A replaced stub is only out of service, so that it can come
- * back, and its {@link Registration} stays usable. Each method returns when the
- * application has seen the result. Not thread-safe.
+ * The stubs of one service. By default, a replaced stub is only out of service, so that
+ * it can come back, and its {@link Registration} stays usable. Each method returns when
+ * the application has seen the result. Not thread-safe.
  */
 final class Stubs {
 
@@ -29,11 +29,14 @@ final class Stubs {
 
 	private final Directory directory;
 
+	private final boolean restoresStubs;
+
 	private final Deque<Stub> newestFirst = new ArrayDeque<>();
 
-	Stubs(String service, Directory directory) {
+	Stubs(String service, Directory directory, boolean restoresStubs) {
 		this.service = service;
 		this.directory = directory;
+		this.restoresStubs = restoresStubs;
 	}
 
 	/**
@@ -41,6 +44,9 @@ final class Stubs {
 	 */
 	void add(Registration registration, @Nullable CompletableFuture<Void> endOfTest) {
 		String id = await(registration.registered());
+		if (!this.restoresStubs) {
+			closeStubsOfFinishedTests();
+		}
 		List<Stub> replaced = new ArrayList<>();
 		for (Stub stub : this.newestFirst) {
 			if (stub.isOfFinishedTest() && stub.registration().data().status() == InstanceStatus.UP) {
@@ -50,6 +56,17 @@ final class Stubs {
 		}
 		this.newestFirst.push(new Stub(registration, id, endOfTest, replaced));
 		awaitListed(id, Optional.of(InstanceStatus.UP));
+	}
+
+	private void closeStubsOfFinishedTests() {
+		for (Stub stub : List.copyOf(this.newestFirst)) {
+			if (stub.isOfFinishedTest()) {
+				String id = stub.id();
+				stub.registration().close();
+				this.newestFirst.remove(stub);
+				awaitListed(id, Optional.empty());
+			}
+		}
 	}
 
 	/**

@@ -17,14 +17,19 @@ final class StubsByService {
 
 	private final Directory directory;
 
+	private final boolean restoresStubs;
+
 	private final Map<String, Stubs> stubs = new HashMap<>();
 
-	StubsByService(Directory directory) {
+	StubsByService(Directory directory, boolean restoresStubs) {
 		this.directory = directory;
+		this.restoresStubs = restoresStubs;
 	}
 
 	synchronized void add(Registration registration, @Nullable CompletableFuture<Void> endOfTest) {
-		this.stubs.computeIfAbsent(registration.service(), (service) -> new Stubs(service, this.directory))
+		this.stubs
+			.computeIfAbsent(registration.service(),
+					(service) -> new Stubs(service, this.directory, this.restoresStubs))
 			.add(registration, endOfTest);
 	}
 

@@ -31,8 +31,9 @@ public final class TestServices {
 	 * registered. A registration in a {@code @BeforeAll} method belongs to the test
 	 * class. An instance that was registered on another thread than the test's, or during
 	 * the start of the application, is never replaced. A replaced instance is out of
-	 * service. It comes back before the next test once its successors are closed.
-	 * {@code roster.test.replace-stubs=false} turns the replacement off.
+	 * service. It comes back before the next test once its successors are closed. With
+	 * {@code roster.test.restore-stubs=false}, it is deregistered instead, and stays
+	 * away. {@code roster.test.replace-stubs=false} turns the replacement off.
 	 * @param service the name of the service
 	 * @param port the port on which the instance listens
 	 * @return the registration, which can be closed to deregister the instance. The

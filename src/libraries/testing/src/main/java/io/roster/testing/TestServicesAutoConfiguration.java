@@ -28,8 +28,8 @@ import org.springframework.core.env.Environment;
 public final class TestServicesAutoConfiguration {
 
 	@Bean(StubsByService.BEAN_NAME)
-	StubsByService rosterTestStubs(Directory directory) {
-		return new StubsByService(directory);
+	StubsByService rosterTestStubs(Directory directory, Environment environment) {
+		return new StubsByService(directory, environment.getProperty("roster.test.restore-stubs", boolean.class, true));
 	}
 
 	@Bean

@@ -75,6 +75,20 @@ class SettledTestRulesTests {
 		}
 	}
 
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', textBlock = """
+			a later test expects an empty service | +1; +2 =2 -2 ~; =
+			replacements end in turn              | +1; +2; +3 =3 -3 ~; =; +4 =4
+			a stub stays until it is replaced     | +1 +2 =12; =12; +3 =3; =3
+			a stub was closed before              | +1 -1; +2 =2
+			""")
+	void stubsThatStayAway(String suite, String tests) throws Exception {
+		for (String test : tests.split("; ")) {
+			runTest(WithoutRestoring.class,
+					(context) -> Stream.of(test.split(" ")).forEach((step) -> perform(step, context)));
+		}
+	}
+
 	@Test
 	void aTestKeepsItsEmptyServiceWhileAnotherTestBegins() throws Exception {
 		runTest(SwitchedOff.class, (context) -> perform("+1", context));
@@ -149,6 +163,11 @@ class SettledTestRulesTests {
 
 	@TestPropertySource(properties = "roster.test.replace-stubs=false")
 	static class AddingStubs extends SwitchedOff {
+
+	}
+
+	@TestPropertySource(properties = "roster.test.restore-stubs=false")
+	static class WithoutRestoring extends SwitchedOff {
 
 	}
 
