@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.coordination.SubtreeReader.Scope;
 import io.roster.coordination.connection.Elections;
@@ -13,7 +14,6 @@ import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
 import org.apache.zookeeper.WatchedEvent;
-import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
@@ -26,7 +26,10 @@ import org.apache.zookeeper.ZooKeeper;
  */
 final class OwnNodesWatch extends SubtreeWatch {
 
-	private final Set<String> watched = new HashSet<>();
+	/**
+	 * The paths with a watch. {@link #remove()} reads them without the lock.
+	 */
+	private final Set<String> watched = ConcurrentHashMap.newKeySet();
 
 	/**
 	 * The paths that have had an event since the last read began.
@@ -220,7 +223,8 @@ final class OwnNodesWatch extends SubtreeWatch {
 	@Override
 	void remove() {
 		if (handle().getState().isConnected()) {
-			remove(connectionPath(), WatcherType.Data);
+			remove(connectionPath(), WatchKind.DATA);
+			this.watched.forEach((path) -> remove(path, WatchKind.PERSISTENT));
 		}
 	}
 

@@ -23,7 +23,7 @@ public final class ClientJars {
 
 	/**
 	 * Returns whether the client has the API of version 3.9, which added the zxid of an
-	 * event and the watcher types for persistent watches.
+	 * event.
 	 * @return {@code true} for version 3.9 or newer
 	 */
 	public static boolean hasVersion39Api() {

@@ -1,0 +1,141 @@
+package io.roster.coordination;
+
+import java.io.File;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+import org.apache.zookeeper.AddWatchMode;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.ZooKeeper;
+import org.apache.zookeeper.server.ZooKeeperServerMain;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Closes each kind of mirror on a server in its own process.
+ */
+@Tag("slow")
+class WatchRemovalTests {
+
+	private static final Duration BOUND = Duration.ofSeconds(90);
+
+	@TempDir
+	Path folder;
+
+	private int port;
+
+	@ParameterizedTest(name = "ZooKeeper 3.8: {0}")
+	@ValueSource(booleans = { true, false })
+	void closedMirrorsLeaveNoErrorAndNoWatchAndKeepOtherWatches(boolean old) throws Exception {
+		Process server = startServer(old);
+		try {
+			await().atMost(BOUND).ignoreExceptions().until(() -> ask("srvr").contains("Mode: standalone"));
+			assertThat(ask("srvr").contains("version: 3.8.")).isEqualTo(old);
+			try (Coordination owner = Coordination.connect("127.0.0.1:" + this.port, Duration.ofSeconds(30))) {
+				assertThat(owner.awaitConnected(BOUND)).isTrue();
+				openMirrors(owner, "/owned").forEach(Mirror::close);
+				Expect.soon(() -> assertThat(ask("wchp")).isBlank());
+				assertThatAWatchOfChildrenSurvives(owner);
+				assertThatAPersistentWatchSurvivesOnASharedClient(owner);
+			}
+			Expect.soon(() -> assertThat(ask("wchp")).isBlank());
+			assertThat(Files.readString(log())).doesNotContain(" ERROR ");
+		}
+		finally {
+			server.destroyForcibly().waitFor();
+		}
+	}
+
+	private List<Mirror> openMirrors(Coordination coordination, String root) throws Exception {
+		coordination.client().create().creatingParentsIfNeeded().forPath(root + "/parts/a");
+		coordination.client()
+			.create()
+			.creatingParentsIfNeeded()
+			.withMode(CreateMode.EPHEMERAL)
+			.forPath(root + "/own/a");
+		Mirror tree = Expect.loaded(coordination.mirror(root + "/tree", MirrorOptions.withData()));
+		Mirror own = Expect.loaded(coordination.mirror(root + "/own", MirrorOptions.ownNodes()));
+		Mirror parts = Expect.loaded(coordination.mirror(root + "/parts", MirrorOptions.subtreesOnDemand()));
+		parts.read("a");
+		Expect.soon(() -> assertThat(ask("wchp")).contains(root + "/tree", root + "/own/a", root + "/parts/a"));
+		return List.of(tree, own, parts);
+	}
+
+	private void assertThatAWatchOfChildrenSurvives(Coordination owner) throws Exception {
+		owner.client().create().forPath("/watched");
+		Mirror mirror = Expect.loaded(owner.mirror("/watched", MirrorOptions.subtreesOnDemand()));
+		List<WatchedEvent> events = new CopyOnWriteArrayList<>();
+		Objects.requireNonNull(owner.currentHandle()).getChildren("/watched", events::add);
+		mirror.close();
+		owner.client().create().forPath("/watched/a");
+		Expect.soon(() -> assertThat(events).extracting(WatchedEvent::getType)
+			.containsExactly(EventType.NodeChildrenChanged));
+	}
+
+	private void assertThatAPersistentWatchSurvivesOnASharedClient(Coordination owner) throws Exception {
+		List<WatchedEvent> events = new CopyOnWriteArrayList<>();
+		ZooKeeper handle = Objects.requireNonNull(owner.currentHandle());
+		try (Coordination guest = Coordination.over(owner.client())) {
+			openMirrors(guest, "/shared");
+			handle.addWatch("/shared/tree", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
+		}
+		owner.client().create().forPath("/shared/tree");
+		Expect.soon(() -> assertThat(events).extracting(WatchedEvent::getType).containsExactly(EventType.NodeCreated));
+	}
+
+	private Process startServer(boolean old) throws IOException {
+		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			this.port = free.getLocalPort();
+		}
+		List<String> classPath = new ArrayList<>(
+				List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
+		if (old) {
+			classPath.removeIf((entry) -> new File(entry).getName().matches("zookeeper(-jute)?-3\\..*"));
+			classPath.add("target/zookeeper-old/zookeeper.jar");
+			classPath.add("target/zookeeper-old/zookeeper-jute.jar");
+		}
+		Path configuration = Files.writeString(this.folder.resolve("zoo.cfg"), """
+				dataDir=%s
+				clientPort=%d
+				clientPortAddress=127.0.0.1
+				admin.enableServer=false
+				4lw.commands.whitelist=srvr,wchp
+				""".formatted(this.folder.toString().replace(File.separatorChar, '/'), this.port));
+		return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", String.join(File.pathSeparator, classPath),
+				ZooKeeperServerMain.class.getName(), configuration.toString())
+			.redirectErrorStream(true)
+			.redirectOutput(log().toFile())
+			.start();
+	}
+
+	private Path log() {
+		return this.folder.resolve("server.log");
+	}
+
+	private String ask(String command) throws IOException {
+		try (Socket socket = new Socket("127.0.0.1", this.port)) {
+			socket.setSoTimeout(30_000);
+			socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
+			return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+		}
+	}
+
+}
