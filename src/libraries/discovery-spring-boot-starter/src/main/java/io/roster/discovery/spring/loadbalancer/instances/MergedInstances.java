@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer.instances;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,9 @@ import org.springframework.cloud.client.ServiceInstance;
  */
 record MergedInstances(String service, ServiceLookup lookup, OtherRegistries others, boolean directoryFirst) {
 
+	/** How long a slow registry may delay a request that the directory can serve. */
+	private static final Duration MAX_WAIT = Duration.ofSeconds(1);
+
 	/**
 	 * Returns the merged list, or an empty {@code Mono} if the directory has no instance
 	 * of any status.
@@ -28,7 +32,11 @@ record MergedInstances(String service, ServiceLookup lookup, OtherRegistries oth
 			if (this.lookup.all(this.service).instances().isEmpty()) {
 				return Mono.empty();
 			}
-			return this.others.recent().map(this::merge);
+			Mono<List<ServiceInstance>> inOthers = this.others.recent();
+			if (this.directoryFirst && !this.lookup.routable(this.service).isEmpty()) {
+				inOthers = inOthers.timeout(MAX_WAIT, Mono.just(List.of()));
+			}
+			return inOthers.map(this::merge);
 		}));
 	}
 

@@ -32,12 +32,17 @@ public final class MergingDiscoveryClient implements DiscoveryClient {
 
 	/**
 	 * Returns the decorated client, or {@code null} unless the composite has both Roster
-	 * and another registry that may know the service.
+	 * and another registry. A service with addresses in the properties also gets
+	 * {@code null}, because these may be meant as a fallback or an override.
 	 */
 	public static @Nullable DiscoveryClient of(CompositeDiscoveryClient composite, String service,
 			ServiceLookup lookup) {
 		List<DiscoveryClient> clients = new ArrayList<>(composite.getDiscoveryClients());
-		clients.removeIf((client) -> client instanceof SimpleDiscoveryClient && client.getInstances(service).isEmpty());
+		if (clients.stream()
+			.anyMatch((client) -> client instanceof SimpleDiscoveryClient && !client.getInstances(service).isEmpty())) {
+			return null;
+		}
+		clients.removeIf(SimpleDiscoveryClient.class::isInstance);
 		boolean directoryFirst = !clients.isEmpty() && clients.get(0) instanceof RosterDiscoveryClient;
 		boolean hasRoster = clients.removeIf(RosterDiscoveryClient.class::isInstance);
 		if (!hasRoster || clients.isEmpty()) {

@@ -28,13 +28,17 @@ public final class MergingReactiveDiscoveryClient implements ReactiveDiscoveryCl
 	}
 
 	/**
-	 * Returns the decorated client, or {@code null} unless the composite has both
-	 * Roster's client and another registry that may know the service.
+	 * Returns the decorated client, or {@code null} as for
+	 * {@link MergingDiscoveryClient#of}.
 	 */
 	public static @Nullable ReactiveDiscoveryClient of(ReactiveCompositeDiscoveryClient composite,
 			ReactiveDiscoveryClient roster, String service, ServiceLookup lookup) {
 		List<ReactiveDiscoveryClient> clients = new ArrayList<>(composite.getDiscoveryClients());
-		clients.removeIf((client) -> client instanceof SimpleReactiveDiscoveryClient simple && !lists(simple, service));
+		if (clients.stream()
+			.anyMatch((client) -> client instanceof SimpleReactiveDiscoveryClient simple && lists(simple, service))) {
+			return null;
+		}
+		clients.removeIf(SimpleReactiveDiscoveryClient.class::isInstance);
 		boolean directoryFirst = clients.indexOf(roster) == 0;
 		boolean hasRoster = clients.remove(roster);
 		if (!hasRoster || clients.isEmpty()) {
