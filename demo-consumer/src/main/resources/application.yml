@@ -13,12 +13,18 @@ spring:
   http:
     clients:
       connect-timeout: 1s
-      read-timeout: 5s
+      # When the instance of bikesvc that serves the database stops, requests wait until another one has opened it.
+      # That can take several seconds, and bikesvc waits for up to 20.
+      read-timeout: 25s
   cloud:
     loadbalancer:
       # The lists of Roster are in memory, and Spring Cloud warns about its default cache.
       cache:
         enabled: false
+      retry:
+        # When the database moves, a query in progress can end with 503, at each instance. A sick instance answers 500.
+        retryable-status-codes: 503
+        max-retries-on-next-service-instance: 2
     zookeeper:
       connect-string: 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183
       session-timeout: 10s

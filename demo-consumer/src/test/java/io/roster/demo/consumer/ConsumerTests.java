@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
 
 import io.roster.discovery.Instance;
@@ -134,6 +135,18 @@ class ConsumerTests {
 			Awaitility.await().atMost(BOUND).until(() -> directory.isLoaded(BikesvcClient.SERVICE));
 			assertThat(directory.instances(BikesvcClient.SERVICE).instances()).extracting(Instance::id)
 				.containsExactly(only.id());
+		}
+	}
+
+	@Test
+	void aRideIsRepeatedWhileTheDatabaseMovesToAnotherInstance() throws IOException {
+		AtomicInteger requests = new AtomicInteger();
+		try (TestBikesvc first = new TestBikesvc(registrar); TestBikesvc second = new TestBikesvc(registrar)) {
+			first.refuseWhile(() -> requests.incrementAndGet() <= 2);
+			second.refuseWhile(() -> requests.incrementAndGet() <= 2);
+			awaitInstances(2);
+			assertThat(send("GET", "/rides", "").statusCode()).isEqualTo(200);
+			assertThat(requests).hasValue(3);
 		}
 	}
 

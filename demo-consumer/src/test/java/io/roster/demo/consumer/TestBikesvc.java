@@ -5,6 +5,7 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.util.concurrent.Executors;
+import java.util.function.BooleanSupplier;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
@@ -43,6 +44,19 @@ final class TestBikesvc implements AutoCloseable {
 	void failWith(String body) {
 		this.server.removeContext("/bikes");
 		on("/bikes", (exchange) -> send(exchange, 500, body));
+	}
+
+	/** Answers rides with 503 while the condition holds, as without a database. */
+	void refuseWhile(BooleanSupplier condition) {
+		this.server.removeContext("/bikes");
+		on("/bikes", (exchange) -> {
+			if (condition.getAsBoolean()) {
+				send(exchange, 503, "{}");
+			}
+			else {
+				answer(exchange);
+			}
+		});
 	}
 
 	private void answer(HttpExchange exchange) throws IOException {
