@@ -130,13 +130,13 @@ class ApplicationBeansTests {
 		assertThat(ports(factory, "bikes")).containsExactly(9);
 		Registration first = registrar.register("bikes", InstanceData.at("127.0.0.1", 1));
 		awaitBikes(1);
-		assertThat(ports(factory, "bikes")).containsExactly(1);
+		assertThat(ports(factory, "bikes")).containsExactlyInAnyOrder(1, 9);
 		registrar.register("bikes", InstanceData.at("127.0.0.1", 2));
 		awaitBikes(2);
-		assertThat(ports(factory, "bikes")).containsExactlyInAnyOrder(1, 2);
+		assertThat(ports(factory, "bikes")).containsExactlyInAnyOrder(1, 2, 9);
 		first.deregister().join();
 		awaitBikes(1);
-		assertThat(ports(factory, "bikes")).containsExactly(2);
+		assertThat(ports(factory, "bikes")).containsExactlyInAnyOrder(2, 9);
 	}
 
 	@Test

@@ -131,6 +131,13 @@ class OtherRegistriesTests {
 		assertThat(supplied("unanswered")).containsExactly(1);
 	}
 
+	@Test
+	void anAddressInThePropertiesStaysAFallback() {
+		inRoster("unrelated", at(2));
+		inOther("unrelated", Map.of(), 3);
+		assertThat(supplied("unrelated")).containsExactly(this.otherFirst ? 3 : 2);
+	}
+
 	/** Such a load balancer may cast the instances to the class of its registry. */
 	@Test
 	void anotherLoadBalancerKeepsTheListOfTheFirstRegistry() {
