@@ -84,6 +84,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		List<ConfigDiff> diffs = compare(api, repository);
 		diffs.forEach((diff) -> diff.print(terminal(), null));
 		repository.warnings().forEach(terminal()::printError);
+		// No option confirms such a profile, so a pipeline would get the warning forever.
+		if (this.options.dryRun) {
+			repository.doubtfulProfiles().forEach(terminal()::printError);
+		}
 		diffs.forEach((diff) -> diff.printWarnings(terminal()));
 		if (this.prune) {
 			for (ConfigDiff diff : diffs) {

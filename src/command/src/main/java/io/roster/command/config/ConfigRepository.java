@@ -29,12 +29,19 @@ public final class ConfigRepository {
 
 	private static final Pattern CONFIG_FILE = Pattern.compile(".+\\.(yml|yaml|properties)");
 
+	/**
+	 * The documents that any repository may have, and that nobody expects to be read.
+	 */
+	private static final Pattern DOCUMENT = Pattern.compile("(README|LICENSE)(\\..+)?|.+\\.md");
+
 	private static final Set<String> USUAL_PROFILES = Set.of("default", "dev", "development", "docker", "local", "prod",
 			"production", "qa", "staging", "test", "uat");
 
 	private final List<Entry> entries = new ArrayList<>();
 
 	private final List<String> skippedFolders = new ArrayList<>();
+
+	private final List<String> skippedFiles = new ArrayList<>();
 
 	/**
 	 * Lists the files, and finds the application and the profile of each. A file belongs
@@ -63,8 +70,7 @@ public final class ConfigRepository {
 		}
 		for (String name : names) {
 			if (!applications().contains(name)) {
-				throw new Failure(Failure.REFUSED,
-						"--application-names has '%s', but no file has this name".formatted(name));
+				throw missingFile("--application-names has '%s', but no file has this name".formatted(name));
 			}
 		}
 	}
@@ -88,13 +94,33 @@ public final class ConfigRepository {
 								.formatted(duplicate, child));
 				}
 			}
+			else if (!DOCUMENT.matcher(name).matches()) {
+				this.skippedFiles.add(child.toString());
+			}
 		}
 		if (files.isEmpty()) {
-			throw new Failure(Failure.REFUSED,
-					"there is no .yml, .yaml or .properties file in %s. Subfolders are not read"
-						.formatted(Names.abbreviated(folders.stream().map(Path::toString).toList())));
+			throw missingFile("there is no .yml, .yaml or .properties file in %s. Subfolders are not read"
+				.formatted(Names.abbreviated(folders.stream().map(Path::toString).toList())));
 		}
 		return new ArrayList<>(files.values());
+	}
+
+	/**
+	 * The missing file may be one of the skipped files, so the failure names them.
+	 */
+	private Failure missingFile(String message) {
+		if (this.skippedFiles.isEmpty()) {
+			return new Failure(Failure.REFUSED, message);
+		}
+		return new Failure(Failure.REFUSED, message + ". Also, " + skippedFilesWarning());
+	}
+
+	/**
+	 * The list is complete, because no other output has these names.
+	 */
+	private String skippedFilesWarning() {
+		return "files that do not end with .yml, .yaml or .properties were not read: "
+				+ String.join(", ", this.skippedFiles);
 	}
 
 	private static List<Path> children(Path folder) {
@@ -142,17 +168,19 @@ public final class ConfigRepository {
 	}
 
 	/**
-	 * Returns a warning about skipped subfolders, if any, and one for each application
-	 * whose name ends like a profile, such as {@code orders-dev}. Both common profile
-	 * names and those of the other files count.
+	 * Returns a warning about skipped subfolders and one about skipped files, if any, and
+	 * one for each application whose name ends like a profile, such as
+	 * {@code orders-dev}. Both common profile names and those of the other files count.
 	 */
 	public List<String> warnings() {
 		List<String> warnings = new ArrayList<>();
 		if (!this.skippedFolders.isEmpty()) {
 			warnings.add("subfolders are read only if you name them: " + Names.abbreviated(this.skippedFolders));
 		}
-		Set<String> profiles = new HashSet<>(USUAL_PROFILES);
-		this.entries.forEach((entry) -> profiles.add(entry.profile()));
+		if (!this.skippedFiles.isEmpty()) {
+			warnings.add(skippedFilesWarning());
+		}
+		Set<String> profiles = knownProfiles();
 		for (String application : applications()) {
 			int hyphen = application.lastIndexOf('-');
 			String end = application.substring(hyphen + 1);
@@ -162,6 +190,32 @@ public final class ConfigRepository {
 			}
 		}
 		return warnings;
+	}
+
+	/**
+	 * Returns a warning for each file whose profile ends like another profile, such as
+	 * {@code api-dev} of {@code orders-api-dev.yml}. The file may belong to an
+	 * application with a longer name.
+	 */
+	public List<String> doubtfulProfiles() {
+		List<String> warnings = new ArrayList<>();
+		Set<String> profiles = knownProfiles();
+		for (Entry entry : this.entries) {
+			String profile = entry.profile();
+			int hyphen = profile.lastIndexOf('-');
+			if (hyphen > 0 && profiles.contains(profile.substring(hyphen + 1))) {
+				String longerName = entry.application() + "-" + profile.substring(0, hyphen);
+				warnings.add("%s is taken as the profile %s of %s. If %s is an application, add: --application-names %s"
+					.formatted(entry.name(), profile, entry.application(), longerName, longerName));
+			}
+		}
+		return warnings;
+	}
+
+	private Set<String> knownProfiles() {
+		Set<String> profiles = new HashSet<>(USUAL_PROFILES);
+		this.entries.forEach((entry) -> profiles.add(entry.profile()));
+		return profiles;
 	}
 
 	/**

@@ -45,6 +45,34 @@ class ConfigRepositoryTests {
 			.hasMessageContaining("the same name");
 	}
 
+	@Test
+	void oneWarningNamesAllFilesThatAreNotRead() throws IOException {
+		create("orders.yaml", "billing", "license", "user.json", "README", "LICENSE.txt", "CHANGELOG.md", ".gitignore");
+		assertThat(read().warnings()).singleElement()
+			.asString()
+			.endsWith("were not read: %s, %s, %s".formatted(this.folder.resolve("billing"),
+					this.folder.resolve("license"), this.folder.resolve("user.json")));
+		List<String> excluded = List.of("billing", "license", "user.json");
+		assertThat(new ConfigRepository(List.of(this.folder), excluded, List.of()).warnings()).isEmpty();
+	}
+
+	@Test
+	void aFailureForAMissingFileNamesTheFilesThatAreNotRead() throws IOException {
+		create("billing");
+		String skipped = "were not read: " + this.folder.resolve("billing");
+		assertThatThrownBy(this::read).hasMessageContaining("there is no .yml").hasMessageEndingWith(skipped);
+		create("orders.yaml");
+		assertThatThrownBy(() -> read("billing")).hasMessageContaining("'billing'").hasMessageEndingWith(skipped);
+	}
+
+	@Test
+	void aProfileThatEndsLikeAnotherProfileIsDoubtful() throws IOException {
+		create("orders.yaml", "orders-dev.yaml", "orders-eu-west.yaml", "orders-api-dev.yaml");
+		assertThat(read("orders").doubtfulProfiles()).containsExactly("orders-api-dev.yaml is taken as the profile "
+				+ "api-dev of orders. If orders-api is an application, add: --application-names orders-api");
+		assertThat(read("orders", "orders-api").doubtfulProfiles()).isEmpty();
+	}
+
 	private void create(String... names) throws IOException {
 		for (String name : names) {
 			Path file = this.folder.resolve(name);
