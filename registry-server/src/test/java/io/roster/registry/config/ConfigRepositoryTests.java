@@ -33,7 +33,7 @@ import org.springframework.test.context.TestPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Checks src/docs/how-to/move-from-config-server.md with applications that start. */
+/** Checks the moves from Config Server and from Nacos with applications that start. */
 @TestPropertySource(properties = "test.own=services-and-config-repository")
 class ConfigRepositoryTests extends AbstractServerTests {
 
@@ -88,6 +88,24 @@ class ConfigRepositoryTests extends AbstractServerTests {
 			assertThat(application.getEnvironment().getProperty("a.password")).isEqualTo("s3cret of the instance");
 			assertThat(application.getEnvironment().getProperty("b.password")).isEqualTo("s3cret of the file");
 			assertThat(this.api.json("/api/v1/config/secrets").toString()).doesNotContain("s3cret");
+		}
+	}
+
+	@Test
+	void aSharedDataIdOfNacosIsReadBelowTheOwnValues(@TempDir Path folder) throws Exception {
+		apply("common", Map.of("common.yaml", "shared: common\nboth: common"));
+		apply("invoices", Map.of("invoices.yaml", "both: own"));
+		List<String> imports = Files.readAllLines(Path.of("../src/docs/how-to/move-from-nacos.md"))
+			.stream()
+			.filter((line) -> line.contains("spring.config.import=") && !line.contains("nacos:"))
+			.toList();
+		Path file = Files.write(folder.resolve("application.properties"), imports);
+		try (ConfigurableApplicationContext application = new SpringApplicationBuilder(Object.class)
+			.web(WebApplicationType.NONE)
+			.run("--spring.config.location=" + file.toUri(), "--spring.application.name=invoices",
+					"--spring.cloud.zookeeper.connect-string=" + connectString())) {
+			assertThat(application.getEnvironment().getProperty("shared")).isEqualTo("common");
+			assertThat(application.getEnvironment().getProperty("both")).isEqualTo("own");
 		}
 	}
 

@@ -6,7 +6,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.roster.acceptance.InstalledCommand.Answer;
@@ -38,6 +41,9 @@ import static org.awaitility.Awaitility.await;
 class ConfigCommandIT {
 
 	private static final Duration BOUND = Duration.ofMinutes(1);
+
+	/** A word of a shell command, in which double quotes protect spaces. */
+	private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|\\S)+");
 
 	private Path folder;
 
@@ -231,6 +237,47 @@ class ConfigCommandIT {
 		assertThat(this.client.checkExists().forPath("/config/pay").getPzxid()).isGreaterThan(sharedStep);
 		apply(0, files, "--check");
 		this.client.delete().forPath("/config/application/up");
+	}
+
+	@Test
+	void theGuideAppliesAnExportOfNacos(@TempDir Path export) throws Exception {
+		Path group = Files.createDirectory(export.resolve("DEFAULT_GROUP"));
+		Map<String, String> dataIds = Map.of("common.yaml", "a: 1", "orders.yaml", "b: 2", "orders-api-dev.yaml",
+				"c: 3", "billing", "d=4", "user.json", "{\"e\": {\"f\": 5}}");
+		for (Map.Entry<String, String> dataId : dataIds.entrySet()) {
+			Files.writeString(group.resolve(dataId.getKey()), dataId.getValue());
+		}
+		assertThat(apply(0, group, "--application-names", "orders", "--dry-run"))
+			.containsPattern("orders-api-dev.yaml +orders +api-dev\n")
+			.contains("add: --application-names orders-api\n",
+					"were not read: %s, %s\n".formatted(group.resolve("billing"), group.resolve("user.json")));
+
+		List<String> commands = codeOf("move-from-nacos.md");
+		assertThat(codeOf("move-from-nacos.zh.md")).isEqualTo(commands);
+		for (String command : commands) {
+			String[] words = WORD.matcher(command.replace("DEFAULT_GROUP", "\"" + group + "\""))
+				.results()
+				.map((word) -> word.group().replace("\"", ""))
+				.toArray(String[]::new);
+			if (command.startsWith("mv ")) {
+				Files.move(Path.of(words[1]), Path.of(words[2]));
+			}
+			else if (command.startsWith("roster config ")) {
+				assertThat(this.roster.output(Arrays.copyOfRange(words, 1, words.length)))
+					.doesNotContain("were not read", "is taken as");
+			}
+		}
+		assertThat(List.of("common/a", "orders/b", "orders-api,dev/c", "billing/d", "user/e.f"))
+			.map((path) -> new String(this.client.getData().forPath("/config/" + path), StandardCharsets.UTF_8))
+			.containsExactly("1", "2", "3", "4", "5");
+	}
+
+	private static List<String> codeOf(String guide) throws IOException {
+		return Files.readAllLines(Repository.root().resolve("src/docs/how-to").resolve(guide))
+			.stream()
+			.filter((line) -> line.startsWith("    "))
+			.map(String::strip)
+			.toList();
 	}
 
 	private String apply(int exitCode, Path files, String... more) throws Exception {
