@@ -48,7 +48,9 @@ final class LostTrees {
 
 	/**
 	 * After a move to another ensemble and back, the backup has only a copy of a tree.
-	 * The original has lost nothing, unless a program has written to the copy.
+	 * The original has lost nothing, unless a program has written to the copy. The
+	 * original's top znode is older than the copy's. A program has written to the copy if
+	 * it has overwritten a znode, or has advanced a counter beyond that of the original.
 	 */
 	private Set<String> findOriginals() throws KeeperException, InterruptedException {
 		Set<String> originals = findTrees((tree) -> true, this::stat, Comparison::isOlderTop);
