@@ -16,17 +16,20 @@
  * <li>{@code ZooKeeperLocks} validates the request, and submits it to the
  * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} passes it to
  * the {@code ReplicaState}, which adds it to the {@code TrackedLease} with the same lease
- * id, and wakes that lease, which marks it for processing. From here on, all work runs on
- * the {@code SerialExecutor}, one task at a time. After each task, {@code Replica} calls
- * {@code driveAllAwake}, which performs the next steps of the marked leases.</li>
+ * id, and wakes that lease, which marks it for processing. All work on the
+ * {@code ReplicaState} runs on the {@code SerialExecutor}, one task at a time. After each
+ * task, {@code Replica} calls {@code driveAllAwake}, which performs the next steps of the
+ * marked leases.</li>
  * <li>{@code LeaseProtocol} chooses each step from a list of rules, in which the first
  * matching rule wins. The rules read the {@code PendingRequest} and the
  * {@code TrackedLease} through {@code RuleInput}. In this case, the matching rules are
  * {@code create} and then {@code grant}, in {@code AcquireRules}.</li>
- * <li>{@code LockStore} sends the create request to ZooKeeper. If the lock has no znode
- * yet, {@code LockStore} creates that znode and retries the request. The new znode of the
- * lock contains no declaration, so {@code readLocks} is not necessary. ZooKeeper first
- * sends the watch event for the new node, and then the reply.</li>
+ * <li>{@code LeaseDriver} passes the create request to {@code LockStore}. If the mirror
+ * has no znode for the lock, {@code createMissingLocks} first sends a request that
+ * creates it. The request for the node follows without waiting for that reply, and is
+ * repeated only if the znode is still missing. The new znode of the lock contains no
+ * declaration, so {@code readLocks} is not necessary. ZooKeeper first sends the watch
+ * event for the new node, and then the reply.</li>
  * <li>{@code StoreEventHandler} receives the event from {@code Replica}, and
  * {@code StoreReplyHandler} receives the reply from {@code LeaseDriver}. The event adds
  * the node to the {@code ReplicaState}, where the {@code LockQueue} determines the holder
@@ -36,10 +39,12 @@
  * <li>If the lock is not free, the steps depend on {@code wait} in the request. Without
  * {@code wait}, they are {@code refuseToWait}, {@code deleteRefused} and
  * {@code answerRefused}, and the client receives status 409.</li>
- * <li>With {@code wait}, the request waits until the nodes ahead of its own are gone.
- * Then {@code ReplicaState} wakes the lease, and {@code grant} matches. After a release
- * at this replica, this happens before ZooKeeper has committed the deletion.
- * {@code LeaseDriver} explains why that is safe.</li>
+ * <li>With {@code wait}, the step is {@code beginWait}, and the request waits until the
+ * nodes ahead of its own are gone. Then {@code ReplicaState} wakes the lease, and
+ * {@code grant} matches. If this replica has granted the previous lease and receives its
+ * release, this can happen before ZooKeeper has committed the deletion.
+ * {@code LeaseDriver.handOverIfReleased} explains why that is safe. If the time passes
+ * first, {@code endWait} answers that the lease is still waiting.</li>
  * </ol>
  */
 @NullMarked

@@ -7,8 +7,9 @@
  * <li>registry-server has the same instance lists as the callers. {@code ServicesFeed}
  * sends the instance to the browser with its {@code StatusSetting}, which records who set
  * the status and why.</li>
- * <li>In the browser, {@code app.js} passes the instance to {@code model.js}, from which
- * {@code services/services.js} renders the view.</li>
+ * <li>In the browser, {@code live.js} receives the event, and {@code app.js} passes it to
+ * {@code model.js}. From that data, {@code services/services.js} renders the view, and
+ * {@code services/instances.js} its table of instances.</li>
  * </ol>
  */
 @NullMarked

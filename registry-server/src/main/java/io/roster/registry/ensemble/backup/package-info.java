@@ -3,15 +3,21 @@
  * restores them. A restore takes these steps:
  * <ol>
  * <li>{@code BackupController} receives the file. {@code MemberArchive} converts an
- * archive of a member's data into a snapshot.</li>
+ * archive of a member's data into a snapshot. {@code Backups.restore} runs the remaining
+ * steps.</li>
  * <li>{@code BackupSurvey} reads the whole file first, so that a damaged file changes
- * nothing. {@code RestoreScope} then decides which znodes to write.</li>
- * <li>{@code TokenRaise} raises the floor of the fencing tokens.</li>
+ * nothing. {@code RestoreScope} then decides which znodes to write. In an ensemble that
+ * may be shared, it leaves out the existing trees of other programs, and
+ * {@code LostTrees} finds those that seem to have lost data.</li>
+ * <li>In a full restore, {@code TokenRaise} raises the floor of the fencing tokens.</li>
  * <li>{@code Restore} passes each znode to {@code ZnodeRestore}. It then advances the
  * sequence counters and creates the instances with health checks.</li>
- * <li>{@code TeamRestore} performs these steps for teams.</li>
- * <li>{@code RestoreWrites} sends all writes, including those of a dry run.</li>
+ * <li>After a full restore, {@code TeamRestore} raises the tokens of the teams. If the
+ * selected path belongs to a team, it restores that path in a session with the team's
+ * credentials.</li>
  * </ol>
+ * {@code RestoreWrites} sends the restored znodes to ZooKeeper and records the results,
+ * also in a dry run.
  * <p>
  * <b>Why not ZooKeeper's AdminServer?</b> The AdminServer restores one member at a time
  * while the members are unavailable to clients, resets the transaction ids to those of

@@ -22,7 +22,7 @@
  * <li>The controller reads the list from the {@code Directory}, which keeps all lists in
  * memory. {@link io.roster.coordination} describes how the lists are loaded.
  * registry-server reads all services. Until the lists are loaded, from ZooKeeper or the
- * snapshot file, {@code requireLoaded} rejects the request with status 503.</li>
+ * snapshot file, {@code Problem.requireLoaded} rejects the request with status 503.</li>
  * <li>{@code ServiceViewCache} serializes the {@code InstanceView} of each instance as
  * JSON, once for each revision.</li>
  * </ol>

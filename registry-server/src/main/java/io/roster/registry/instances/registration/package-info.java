@@ -19,8 +19,8 @@
  * <li>{@code RegistrationLimits} rejects a registration that would use too much space in
  * ZooKeeper. {@code RegistrationWriter} then sends all changes in one transaction. If the
  * registration has changed since the second step, the writer retries from there.</li>
- * <li>When ZooKeeper has committed the transaction, {@code EurekaController}
- * responds.</li>
+ * <li>When ZooKeeper has committed the transaction and both mirrors have caught up,
+ * {@code EurekaController} responds.</li>
  * </ol>
  * {@code Heartbeats} renews the record. Without heartbeats, {@code RegistrationExpiry}
  * removes the registration.
@@ -51,13 +51,13 @@
  * <b>A click on Drain stops the requests to an instance.</b> The scripts of the console
  * are in {@code registry-server/src/main/resources/static/assets}.
  * <ol>
- * <li>In {@code services/services.js}, {@code askStatus} opens a confirmation dialog with
- * {@code dialog.js}. If the operator confirms, the {@code action} in {@code askStatus}
- * sends the request with {@code api.js}.</li>
- * <li>{@code InstanceController} receives the request. {@code ChangeLog} creates an entry
- * that names the operator. {@code InstanceEditor} writes the status to the znode, in one
- * transaction with this entry. For instances of Eureka or Consul, and for those with a
- * check, see below.</li>
+ * <li>In {@code services/status-buttons.js}, {@code askStatus} opens a confirmation
+ * dialog with {@code dialog.js}. If the operator confirms, the action of the dialog sends
+ * a {@code PATCH} with {@code api.js}.</li>
+ * <li>{@code InstanceController} receives the request, and calls
+ * {@code OperatorEdits.edit}. {@code ChangeLog} creates an entry that names the operator.
+ * {@code InstanceEditor} writes the status to the znode, in one transaction with this
+ * entry. For instances of Eureka or Consul, and for those with a check, see below.</li>
  * <li>The consumers of the service receive the watch event of the znode. The
  * {@code Directory} of each consumer gets the change, and its {@code IndexBuilder} puts
  * the instance with the new status into the list.</li>
@@ -70,7 +70,7 @@
  * <ol>
  * <li>If an instance was registered through Eureka's or Consul's API, or has a check, its
  * client or its checks rewrite the status. {@code ClientStates} identifies these
- * instances. For them, {@code InstanceController} calls {@code Registrations} instead of
+ * instances. For them, {@code OperatorEdits} calls {@code Registrations.edit} instead of
  * {@code InstanceEditor}. The plan of the {@link StoredRegistration} writes the instance
  * znode, and stores the operators' edits in the {@code RegistrationRecord}, as part of
  * the {@code ClientData}.</li>

@@ -20,18 +20,19 @@
  * <li>One of these listeners is the {@code Directory}. Its {@code IndexBuilder} builds
  * the instance lists: {@code InstanceParser} converts the znode to an instance, and
  * {@code RegisteredNodes} lists each registration once. The result is a new
- * {@code ServiceIndex}, which the {@code Directory} stores and
- * {@code Directory.instances} reads.</li>
+ * {@code ServiceIndex}, which the {@code Directory} stores.</li>
  * <li>Nothing is pushed to the load balancer, which fetches the list for each request.
- * {@code ServiceLookup} reads the list from the {@code Directory} and omits instances
- * that are not {@code UP} or have no endpoint. {@code DirectoryInstanceListSupplier}
- * passes the list to {@code LeastRequestsLoadBalancer}.</li>
- * <li>In the load balancer, {@code LeastRequests} chooses an instance.
- * {@code InstanceGroups} iterates over the list. {@code InstanceLoad.isPreferredTo}
- * compares two instances, first by requests in flight and then by total requests.</li>
- * <li>A new instance starts with the lowest total among the other instances, so it is not
- * flooded. With up to 32 instances in the same zone, it is one of the next to be
- * chosen.</li>
+ * {@code ServiceLookup} reads the list with {@code Directory.instancesIfLoaded}, and
+ * omits instances that are not {@code UP} or have no endpoint.
+ * {@code DirectoryInstanceListSupplier} passes the list to
+ * {@code LeastRequestsLoadBalancer}.</li>
+ * <li>In the load balancer, {@code LeastRequests.choose} notices that the list has
+ * changed. It creates an {@code InstanceLoad} for the new instance, and builds new
+ * {@code InstanceGroups}, which prefer the caller's zone.</li>
+ * <li>The instances of a group take turns. {@code Rotation.next} chooses the instance
+ * whose turn is next, but may skip one that is busy or warming up. The turns of a new
+ * instance begin at the current position of the {@code RoundRobinSchedule}, so it has
+ * none to catch up on, and is not flooded.</li>
  * </ol>
  */
 @NullMarked

@@ -5,11 +5,13 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -18,6 +20,7 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
+import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -57,7 +60,20 @@ class ArchitectureTests {
 
 	private static final Pattern WAY = Pattern.compile("(?s)<ol>.*?</ol>");
 
-	private static final Pattern CLASS_NAME = Pattern.compile("\\{@code\\s[\\s*]*([A-Z][a-z]\\w+)}");
+	private static final Pattern CLASS_NAME = Pattern.compile("\\{@code\\s[\\s*]*([A-Z][a-z]\\w+)[.}]");
+
+	/** A method, with or without its class. */
+	private static final Pattern METHOD_NAME = Pattern
+		.compile("\\{@code\\s[\\s*]*((?:[A-Z]\\w+\\.)?[a-z]\\w*)(?:\\([^)]*\\))?}");
+
+	private static final Pattern SCRIPT_NAME = Pattern.compile("\\{@code\\s[\\s*]*([\\w/-]+\\.js)}");
+
+	private static final Pattern FUNCTION = Pattern.compile("\\bfunction (\\w+)\\(");
+
+	private static final String SCRIPTS = "registry-server/src/main/resources/static/assets";
+
+	/** Parameters and roles of the HTTP API, which look like the names of methods. */
+	private static final Set<String> API_WORDS = Set.of("revision", "viewer", "wait");
 
 	/** What other libraries may change in any release. */
 	private static final Pattern INTERNALS = Pattern.compile("org\\.apache\\.(coyote|tomcat\\.util\\.net)\\..*"
@@ -217,6 +233,54 @@ class ArchitectureTests {
 			.results()
 			.flatMap((way) -> CLASS_NAME.matcher(way.group()).results())
 			.map((name) -> name.group(1))).hasSizeGreaterThan(30).allMatch(existing::contains);
+	}
+
+	/**
+	 * A method without a class must belong to a class or a script that the same
+	 * walkthrough names.
+	 */
+	@Test
+	void walkthroughsNameOnlyExistingMethods() throws IOException {
+		List<String> named = new ArrayList<>();
+		List<String> missing = new ArrayList<>();
+		for (String way : WAY.matcher(packageInfos()).results().map(MatchResult::group).toList()) {
+			Set<String> existing = methodsOf(findAll(CLASS_NAME, way));
+			existing.addAll(functionsOf(findAll(SCRIPT_NAME, way)));
+			for (String name : findAll(METHOD_NAME, way)) {
+				named.add(name);
+				if (!existing.contains(name) && !API_WORDS.contains(name)) {
+					missing.add(name);
+				}
+			}
+		}
+		assertThat(named).hasSizeGreaterThan(15);
+		assertThat(missing).as("methods that the classes and scripts of their walkthrough lack").isEmpty();
+	}
+
+	/** Returns the name of each method twice: with its class, and without. */
+	private static Set<String> methodsOf(List<String> classNames) {
+		Set<String> names = new TreeSet<>();
+		for (JavaClass type : product) {
+			if (classNames.contains(type.getSimpleName())) {
+				for (JavaMethod method : type.getMethods()) {
+					names.add(method.getName());
+					names.add(type.getSimpleName() + "." + method.getName());
+				}
+			}
+		}
+		return names;
+	}
+
+	private static Set<String> functionsOf(List<String> scripts) throws IOException {
+		Set<String> names = new TreeSet<>();
+		for (String script : scripts) {
+			names.addAll(findAll(FUNCTION, Files.readString(Repository.root().resolve(SCRIPTS).resolve(script))));
+		}
+		return names;
+	}
+
+	private static List<String> findAll(Pattern pattern, String text) {
+		return pattern.matcher(text).results().map((match) -> match.group(1)).toList();
 	}
 
 	private static String packageInfos() throws IOException {

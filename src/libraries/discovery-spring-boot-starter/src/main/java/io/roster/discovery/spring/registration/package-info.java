@@ -8,9 +8,10 @@
  * This passes the instance to {@code ApplicationRegistration}.</li>
  * <li>{@code ApplicationRegistration} waits until the application is ready, and until
  * {@code HealthFollower} knows its health. Then it calls the {@code Registrar}.</li>
- * <li>The {@code Registrar} gives the instance a {@code Reconciler}, which creates the
- * znode with {@code ZnodeCalls} as soon as its mirror has read the other znodes. If the
- * znode is lost, the {@code Reconciler} creates it again.</li>
+ * <li>The {@code Registrar} gives the instance a {@code Reconciler} for each layout. The
+ * {@code Reconciler} creates the znode as soon as its mirror of the session's own znodes
+ * is in sync, and {@code ZnodeCalls} tracks the request. If the znode is lost, the
+ * {@code Reconciler} creates it again.</li>
  * </ol>
  * <p>
  * <b>An application stops.</b>
@@ -23,9 +24,8 @@
  * <li>The {@code Registration} gives {@code RegistrarTasks} a task that closes the
  * {@code Reconciler}. The task runs at once, usually on the thread that stops the
  * application.</li>
- * <li>The {@code Reconciler} has {@code ZnodeCalls} send the delete. The
- * {@code DeregistrationMarker} in the same transaction distinguishes a normal stop from a
- * loss.</li>
+ * <li>The {@code Reconciler} sends the delete. The {@code DeregistrationMarker} in the
+ * same transaction distinguishes a normal stop from a loss.</li>
  * <li>When ZooKeeper has confirmed the delete, {@code completeDeregistration} ends the
  * registration. Now the grace period begins. After it, Spring stops the beans, and Spring
  * Boot the web server.</li>
