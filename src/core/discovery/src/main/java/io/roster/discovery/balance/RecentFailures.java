@@ -134,7 +134,8 @@ final class RecentFailures {
 
 	/**
 	 * Returns whether the instance has failed each of its last 12 requests. An instance
-	 * that fails 30% of its requests does so once in two million.
+	 * that fails 30% of its requests does so once in two million. At many requests a
+	 * second, an instance that fails over half of them soon does so.
 	 */
 	boolean failsNearlyAllRequests() {
 		return Long.numberOfTrailingZeros(~this.history) >= MANY_FAILURES;

@@ -11,6 +11,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group of instances that take turns. The cost of a choice grows with the logarithm of
  * the group's size.
+ * <p>
+ * An instance is <em>busy</em> if it has over twice as many requests in progress, for its
+ * weight, as the others that answer without errors. A busy instance skips its turn while
+ * the schedule allows it. So a slow instance can lose all its requests if it is one of
+ * four or more.
  *
  * @param <T> the type of an instance
  */

@@ -28,7 +28,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs one application with and without Roster's jars. The reference page must list each
- * difference, and nothing that is no difference.
+ * difference, and nothing that is no difference. {@link PostProcessors} does the same for
+ * internal classes.
  */
 @Tag("slow")
 class FootprintTests {
@@ -104,22 +105,23 @@ class FootprintTests {
 	}
 
 	@Test
-	void thePageListsTheRunningPostProcessors() {
-		assertListed("Post-processors", with.differences("post-processor", without));
+	void theRunningPostProcessorsAreKnown() {
+		assertThat(with.differences("post-processor", without).keySet())
+			.containsExactlyInAnyOrderElementsOf(PostProcessors.RUNNING);
 	}
 
 	@Test
-	void thePageListsThePostProcessorsThatThisApplicationDoesNotActivate() {
+	void thePostProcessorsThatThisApplicationDoesNotActivateAreKnown() {
 		Set<String> inactive = implementationsOf(BeanPostProcessor.class);
 		inactive.addAll(implementationsOf(BeanFactoryPostProcessor.class));
 		inactive.removeAll(with.of("post-processor").keySet());
-		assertThat(page.names("Post-processors for optional features")).hasSameElementsAs(inactive);
+		assertThat(inactive).hasSameElementsAs(PostProcessors.OF_OPTIONAL_FEATURES);
 	}
 
 	@Test
-	void thePageListsTheEnvironmentPostProcessors() {
-		assertThat(page.names("Environment post-processors"))
-			.hasSameElementsAs(implementationsOf(EnvironmentPostProcessor.class));
+	void theEnvironmentPostProcessorsAreKnown() {
+		assertThat(implementationsOf(EnvironmentPostProcessor.class))
+			.hasSameElementsAs(PostProcessors.OF_THE_ENVIRONMENT);
 	}
 
 	@Test
@@ -145,7 +147,7 @@ class FootprintTests {
 		assertThat(switchedOff.differences("primary", without).keySet())
 			.isEqualTo(Set.copyOf(page.namesLeftBy(SWITCHES, "Primary beans")));
 		assertThat(switchedOff.differences("post-processor", without).keySet())
-			.isEqualTo(Set.copyOf(page.namesLeftBy(SWITCHES, "Post-processors")));
+			.isEqualTo(Set.copyOf(PostProcessors.LEFT_BY_THE_SWITCHES));
 	}
 
 	/** Returns the changed beans by the names that the page uses. */
