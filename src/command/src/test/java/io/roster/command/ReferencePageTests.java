@@ -1,6 +1,8 @@
 package io.roster.command;
 
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,43 +17,88 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Model.UsageMessageSpec;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 /** Makes the reference page of the command from the same model as the help. */
 class ReferencePageTests {
 
+	private static final String PAGE = "reference/command.md";
+
+	/** From this number of commands on, an option with the same meaning is shared. */
+	private static final int SHARED_FROM = 3;
+
+	private final List<CommandSpec> commands = visibleCommands(new Roster(new Terminal()).commandLine()).toList();
+
+	private final List<String> sharedRows = sharedRows(this.commands);
+
 	@Test
 	void thePageHasEachCommandOptionAndExitCode() throws IOException {
-		GeneratedSection.verify("reference/command.md", "commands",
-				sections(new Roster(new Terminal()).commandLine()).collect(Collectors.joining("\n\n", "", "\n")));
+		GeneratedSection.verify(PAGE, "commands",
+				this.commands.stream().flatMap(this::section).collect(Collectors.joining("\n\n", "", "\n")));
+		GeneratedSection.verify(PAGE, "shared options", table("Option", this.sharedRows) + "\n");
 	}
 
-	private static Stream<String> sections(CommandLine command) {
-		CommandSpec spec = command.getCommandSpec();
-		UsageMessageSpec usage = spec.usageMessage();
-		if (usage.hidden()) {
+	/** The commands name a shared option without its meaning. */
+	@Test
+	void eachSharedOptionHasOneMeaning() {
+		assertThat(this.sharedRows).map((row) -> row.split("[` ]+")[1]).doesNotHaveDuplicates();
+	}
+
+	private static Stream<CommandSpec> visibleCommands(CommandLine command) {
+		if (command.getCommandSpec().usageMessage().hidden()) {
 			return Stream.empty();
 		}
 		// Reflection lists the methods of a command in no fixed order.
-		Stream<String> below = command.getSubcommands()
+		Stream<CommandSpec> below = command.getSubcommands()
 			.keySet()
 			.stream()
 			.sorted()
 			.map(command.getSubcommands()::get)
 			.distinct()
-			.flatMap(ReferencePageTests::sections);
-		Stream<String> own = Stream.of("## " + spec.qualifiedName(), text(usage.description()), synopsis(spec),
-				table("Argument",
-						Stream.<ArgSpec>concat(spec.positionalParameters().stream(), spec.options().stream())
-							.filter((argument) -> !argument.hidden() && !argument.inherited())
-							.map((argument) -> row(name(argument), argument.description()))
-							.toList()),
-				table("Exit code",
-						usage.exitCodeList()
-							.entrySet()
-							.stream()
-							.map((code) -> row(code.getKey(), code.getValue()))
-							.toList()),
-				text(usage.footer()));
-		return Stream.concat(own.filter((part) -> !part.isEmpty()), below);
+			.flatMap(ReferencePageTests::visibleCommands);
+		return Stream.concat(Stream.of(command.getCommandSpec()), below);
+	}
+
+	private static List<String> sharedRows(List<CommandSpec> commands) {
+		List<String> rows = commands.stream()
+			.flatMap((command) -> arguments(command).stream())
+			.filter(ArgSpec::isOption)
+			.map(ReferencePageTests::row)
+			.toList();
+		return rows.stream().distinct().filter((row) -> Collections.frequency(rows, row) >= SHARED_FROM).toList();
+	}
+
+	private static List<ArgSpec> arguments(CommandSpec spec) {
+		return Stream.<ArgSpec>concat(spec.positionalParameters().stream(), spec.options().stream())
+			.filter((argument) -> !argument.hidden() && !argument.inherited())
+			.toList();
+	}
+
+	private Stream<String> section(CommandSpec spec) {
+		List<String> ownRows = new ArrayList<>();
+		List<String> sharedNames = new ArrayList<>();
+		for (ArgSpec argument : arguments(spec)) {
+			if (this.sharedRows.contains(row(argument))) {
+				sharedNames.add("`" + name(argument) + "`");
+			}
+			else {
+				ownRows.add(row(argument));
+			}
+		}
+		UsageMessageSpec usage = spec.usageMessage();
+		List<String> exitCodes = usage.exitCodeList()
+			.entrySet()
+			.stream()
+			.map((code) -> row(code.getKey(), code.getValue()))
+			.toList();
+		return Stream
+			.of("## " + spec.qualifiedName(), text(usage.description()), synopsis(spec), table("Argument", ownRows),
+					sharedOptions(sharedNames), table("Exit code", exitCodes), text(usage.footer()))
+			.filter((part) -> !part.isEmpty());
+	}
+
+	private static String sharedOptions(List<String> names) {
+		return names.isEmpty() ? "" : "[Shared options](#shared-options): " + String.join(", ", names);
 	}
 
 	private static String synopsis(CommandSpec spec) {
@@ -69,6 +116,10 @@ class ReferencePageTests {
 
 	private static String table(String heading, List<String> rows) {
 		return rows.isEmpty() ? "" : "| " + heading + " | Meaning |\n|---|---|\n" + String.join("\n", rows);
+	}
+
+	private static String row(ArgSpec argument) {
+		return row(name(argument), argument.description());
 	}
 
 	private static String row(String name, String... meaning) {
