@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 		"",
 		"orders-dev.yml is the profile dev of orders if orders.yml exists. Otherwise it is the application "
 				+ "orders-dev. All files are checked first, and their problems are listed. Then each application is written in one step. "
-				+ "An application that takes over a shared value and also needs another shared change is written in two. "
+				+ "It takes two steps if some of its values must be written before the shared ones, and some after them. "
 				+ "An application without a file is never changed." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:success", "1:a file or a change was refused",
 				"2:with --check, the stored values differ from the files" })

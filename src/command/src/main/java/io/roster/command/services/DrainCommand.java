@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
 public final class DrainCommand extends StatusChangeCommand {
 
 	@Option(names = "--out-of-service",
-			description = "The process keeps running: do not record its end as a normal stop.")
+			description = "Set OUT_OF_SERVICE instead of DRAINING, for a process that keeps running. Its crash then does not count as a normal stop.")
 	boolean staysRunning;
 
 	@Option(names = "--force", description = "With --host: also drain the last usable instances of a service.")
