@@ -9,12 +9,12 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import io.roster.registry.AbstractRegistryTests;
+import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Nodes;
 import io.roster.registry.Problems;
 import io.roster.registry.instances.registration.RegistrationKey;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,22 +22,20 @@ import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import org.springframework.test.context.TestPropertySource;
 import org.springframework.web.util.UriUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Each test has addresses of its own. In the JSON, {@code '} stands for {@code "}. */
+@TestPropertySource(properties = "test.own=hosts")
 @Tag("slow")
-class HostTests extends AbstractRegistryTests {
+class HostTests extends AbstractServerTests {
 
-	private final List<String> registrations = new ArrayList<>();
-
-	@AfterEach
-	void deregister() throws Exception {
-		for (String path : this.registrations) {
-			this.api.send("DELETE", path);
-		}
+	@BeforeEach
+	void awaitTheServer() {
+		await().atMost(Duration.ofSeconds(30)).until(() -> this.api.get("/api/v1/services").statusCode() == 200);
 	}
 
 	@ParameterizedTest
@@ -139,10 +137,9 @@ class HostTests extends AbstractRegistryTests {
 	}
 
 	private void register(String service, String host) throws Exception {
-		String instances = "/api/v1/services/" + service + "/instances";
-		HttpResponse<String> registered = this.api.send("POST", instances,
+		HttpResponse<String> registered = this.api.send("POST", "/api/v1/services/" + service + "/instances",
 				"{\"address\":\"%s\",\"port\":9002,\"ttl\":\"10m\"}".formatted(host));
-		this.registrations.add(instances + "/" + ApiClient.json(registered).findValue("id").asString());
+		assertThat(registered.statusCode()).as(registered.body()).isBetween(200, 201);
 	}
 
 	private String add(String service, String host, String status) throws Exception {
