@@ -24,11 +24,11 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The {@code roster backup} command, which saves the znodes of the whole ensemble in a
- * file.
+ * The {@code roster backup} command, which saves the persistent znodes in a file.
  */
-@Command(name = "backup", description = "Save the znodes of the whole ZooKeeper ensemble in a file.",
-		footer = "The file has all secrets that applications keep in ZooKeeper. 'roster restore' brings the znodes back.")
+@Command(name = "backup", description = "Save the persistent znodes of the ZooKeeper ensemble in a file.",
+		footer = "The file has no data of teams, which make their own backups. It has all secrets that applications keep in ZooKeeper. "
+				+ "'roster restore' brings the znodes back.")
 public final class BackupCommand extends Subcommand implements Runnable {
 
 	/**

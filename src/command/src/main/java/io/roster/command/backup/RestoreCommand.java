@@ -26,8 +26,8 @@ import picocli.CommandLine.Parameters;
 @Command(name = "restore",
 		description = "Bring back the znodes of a backup. First says what changes, and asks. What was created since stays.",
 		footer = {
-				"Instances and held locks stay as they are, and a restore without a PATH raises the fencing tokens. An interrupted restore "
-						+ "can be repeated.",
+				"Held locks stay as they are. Of the instances, only those with a health check come back. "
+						+ "A restore without a PATH raises the fencing tokens. An interrupted restore can be repeated.",
 				"With --json, the plan has \"dryRun\": true, and the result has \"dryRun\": false. A restore that asks prints both. "
 						+ "With --yes, it prints only the result." })
 public final class RestoreCommand extends Subcommand implements Callable<Integer> {

@@ -27,10 +27,12 @@ import picocli.CommandLine.Parameters;
 		"",
 		"orders-dev.yml is the profile dev of orders if orders.yml exists. Otherwise it is the application "
 				+ "orders-dev. All files are checked first, and their problems are listed. Then each application is written in one step. "
-				+ "It takes two steps if some of its values must be written before the shared ones, and some after them. "
+				+ "It can take two steps if values move between its files and application.yml. "
 				+ "An application without a file is never changed." },
-		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:success", "1:a file or a change was refused",
-				"2:with --check, the stored values differ from the files" })
+		exitCodeListHeading = "%nExit codes:%n",
+		exitCodeList = { "0:success", "1:a file or a change was refused",
+				"2:with --check, the stored values differ from the files",
+				"75:with --require-use, the values are stored, but not known to be in use" })
 final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	/**

@@ -47,8 +47,10 @@ import picocli.CommandLine.Parameters;
 						+ "SIGTERM, and before others can get the lock by SIGKILL.",
 				"", "For example: roster lock invoices --wait 0s -- ./send-invoices.sh" },
 		exitCodeListHeading = "%nExit codes:%n",
-		exitCodeList = { "*:that of the command", "64:the command line is wrong", "69:no lock service answers",
-				"74:the lock was lost before the command ended", "75:the lock was not free within --wait" })
+		exitCodeList = { "*:that of the command, or 128 plus the number of a signal that has ended roster",
+				"1:the request for the lock was refused, or this system is not Linux", "64:the command line is wrong",
+				"69:no lock service answers", "74:the lock was lost before the command ended",
+				"75:the lock was not free within --wait" })
 public final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	private static final int LOCK_SERVICE_PORT = 8770;
