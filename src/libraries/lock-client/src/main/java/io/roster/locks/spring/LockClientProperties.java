@@ -34,8 +34,8 @@ import org.springframework.boot.context.properties.bind.Name;
  * addition to the requested wait for the lock
  * @param leadInLane whether an instance that sets roster.lane may become the leader and
  * run locked tasks
- * @param patience how long to retry a request for a lock while no replica responds.
- * Applies if the requested wait is shorter
+ * @param patience how long to retry a request for a lock while no replica responds. A
+ * call with a longer wait keeps trying for that wait
  */
 @ConfigurationProperties("roster.locks.client")
 record LockClientProperties(@DefaultValue("true") boolean enabled,
