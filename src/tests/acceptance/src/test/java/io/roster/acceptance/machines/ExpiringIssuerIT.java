@@ -1,16 +1,12 @@
 package io.roster.acceptance.machines;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicReference;
-
-import javax.net.ssl.SSLContext;
 
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
-import io.roster.ensemble.LocalEnsemble;
-import io.roster.ensemble.MemberTls;
 import io.roster.ensemble.TestCertificates;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -22,6 +18,8 @@ import static org.awaitility.Awaitility.await;
 @Tag("faults")
 class ExpiringIssuerIT {
 
+	private static final String BUNDLE = "spring.ssl.bundle.pem.zk.";
+
 	@Test
 	void anIssuerIsNamedUntilTheChainIsRenewed(@TempDir Path folder) throws Exception {
 		TestCertificates root = TestCertificates.create(folder, "root", "-ext", "bc:c");
@@ -29,19 +27,30 @@ class ExpiringIssuerIT {
 		TestCertificates expiring = issuer.signedBy(root, "-ext", "bc:c", "-startdate", "-363d", "-validity", "365");
 		TestCertificates renewed = issuer.signedBy(root, "-ext", "bc:c");
 		TestCertificates member = TestCertificates.create(folder, "member");
-		AtomicReference<SSLContext> keys = new AtomicReference<>(
-				member.signedBy(expiring, "-ext", "san=ip:127.0.0.1").context(root));
-		try (LocalEnsemble ensemble = LocalEnsemble.start(1, LocalEnsemble.FAST,
-				new MemberTls(keys::get, MemberTls.Mode.REQUIRED, false));
+		Path chain = Files.writeString(folder.resolve("tls.crt"), chainOf(member, expiring));
+		Path key = Files.writeString(folder.resolve("tls.key"), member.keyPem());
+		Path trusted = Files.writeString(folder.resolve("ca.crt"), TestCertificates.certificatesPem(root));
+		int clientPort = FreePorts.next();
+		// A member with TLS in this JVM would set system properties, which the ZooKeeper
+		// clients of later tests obey.
+		try (RunningApplication ensemble = RunningApplication.launch("registry-server", FreePorts.next(), folder,
+				"roster.embedded.client-port=" + clientPort, "roster.embedded.data-dir=" + folder.resolve("data"),
+				"roster.zookeeper.ssl.bundle=zk", BUNDLE + "truststore.certificate=" + trusted,
+				BUNDLE + "keystore.certificate=" + chain, BUNDLE + "keystore.private-key=" + key,
+				BUNDLE + "reload-on-update=true", "spring.ssl.bundle.watch.file.quiet-period=100ms");
 				RunningApplication server = RunningApplication.launch("registry-server", FreePorts.next(), folder,
-						"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
-						"roster.zookeeper.ssl.bundle=zk",
-						"spring.ssl.bundle.pem.zk.truststore.certificate=" + TestCertificates.certificatesPem(root))) {
+						"spring.cloud.zookeeper.connect-string=127.0.0.1:" + clientPort,
+						"roster.zookeeper.ssl.bundle=zk", BUNDLE + "truststore.certificate=" + trusted)) {
+			ensemble.awaitReady();
 			server.awaitReady();
 			awaitFindings(server, List.of("certificate-expires CN=issuer"));
-			keys.set(member.signedBy(renewed, "-ext", "san=ip:127.0.0.1").context(root));
+			Files.writeString(chain, chainOf(member, renewed));
 			awaitFindings(server, List.of());
 		}
+	}
+
+	private static String chainOf(TestCertificates member, TestCertificates issuer) {
+		return TestCertificates.certificatesPem(member.signedBy(issuer, "-ext", "san=ip:127.0.0.1"), issuer);
 	}
 
 	private static void awaitFindings(RunningApplication server, List<String> expected) {
