@@ -47,6 +47,8 @@ class WatchRemovalTests {
 		Process server = startServer(old);
 		try {
 			await().atMost(BOUND).ignoreExceptions().until(() -> ask("srvr").contains("Mode: standalone"));
+			// ZooKeeper can log an error for a command that arrives while it starts.
+			int startLength = Files.readString(log()).length();
 			assertThat(ask("srvr").contains("version: 3.8.")).isEqualTo(old);
 			try (Coordination owner = Coordination.connect("127.0.0.1:" + this.port, Duration.ofSeconds(30))) {
 				assertThat(owner.awaitConnected(BOUND)).isTrue();
@@ -56,7 +58,7 @@ class WatchRemovalTests {
 				assertThatAPersistentWatchSurvivesOnASharedClient(owner);
 			}
 			Expect.soon(() -> assertThat(ask("wchp")).isBlank());
-			assertThat(Files.readString(log())).doesNotContain(" ERROR ");
+			assertThat(Files.readString(log()).substring(startLength)).doesNotContain(" ERROR ");
 		}
 		finally {
 			server.destroyForcibly().waitFor();
