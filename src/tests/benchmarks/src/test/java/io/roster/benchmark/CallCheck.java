@@ -66,10 +66,11 @@ record CallCheck(long failed, long timed) {
 	}
 
 	boolean isExpectedOf(CallSetup setup) {
-		if (setup == CallSetup.PEER) {
-			return this.failed == CALLS / 2 && this.timed == 0;
-		}
-		return this.failed == 0 && this.timed >= CALLS;
+		return switch (setup) {
+			case ROSTER, EQUIPPED_PEER -> this.failed == 0 && this.timed >= CALLS;
+			case PEER -> this.failed == CALLS / 2 && this.timed == 0;
+			case UNOBSERVED -> this.failed == 0 && this.timed == 0;
+		};
 	}
 
 	@Override

@@ -48,11 +48,15 @@ final class CallContender implements AutoCloseable {
 	}
 
 	private List<String> loadBalancerProperties(String connectString) {
-		if (this.setup == CallSetup.ROSTER) {
-			return List.of("spring.cloud.zookeeper.connect-string=" + connectString,
-					"spring.cloud.zookeeper.discovery.instance-host=" + CallBackends.HOST);
-		}
 		List<String> properties = new ArrayList<>();
+		if (this.setup == CallSetup.UNOBSERVED) {
+			properties.add("management.observations.enable.roster=false");
+		}
+		if (this.setup.hasRoster()) {
+			properties.add("spring.cloud.zookeeper.connect-string=" + connectString);
+			properties.add("spring.cloud.zookeeper.discovery.instance-host=" + CallBackends.HOST);
+			return properties;
+		}
 		httpServices(this.backends).forEach((service, ports) -> {
 			for (int i = 0; i < ports.size(); i++) {
 				properties.add("spring.cloud.discovery.client.simple.instances.%s[%s].uri=http://%s:%s"
@@ -135,7 +139,7 @@ final class CallContender implements AutoCloseable {
 		if (instances == FIXED) {
 			return "static://" + CallBackends.HOST + ":" + this.backends.grpcPorts(1).get(0);
 		}
-		if (this.setup == CallSetup.ROSTER) {
+		if (this.setup.hasRoster()) {
 			return "discovery:///" + grpcService(instances);
 		}
 		return this.backends.grpcPorts(instances)

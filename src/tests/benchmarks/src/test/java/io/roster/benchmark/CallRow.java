@@ -19,7 +19,8 @@ final class CallRow {
 
 	static final List<String> HEADING = List.of("one healthy call", "instances", "threads", "Roster, microseconds",
 			"peer, microseconds", "equipped peer, microseconds", "Roster / peer", "Roster / equipped peer",
-			"Roster, bytes", "peer, bytes", "equipped peer, bytes", "compilers");
+			"Roster, bytes", "peer, bytes", "equipped peer, bytes", "unobserved, microseconds", "unobserved / peer",
+			"unobserved, bytes", "compilers");
 
 	private final CallClient client;
 
@@ -52,9 +53,12 @@ final class CallRow {
 	List<String> cells() {
 		String size = (this.instances == CallContender.FIXED) ? "a fixed address" : String.valueOf(this.instances);
 		List<String> cells = new ArrayList<>(List.of(this.client.title, size, String.valueOf(this.threads)));
-		cells.addAll(cells(CallRow::micros, CallSetup.values()));
-		cells.addAll(cells(this::ratioTo, CallSetup.PEER, CallSetup.EQUIPPED_PEER));
-		cells.addAll(cells(CallRow::bytes, CallSetup.values()));
+		cells.addAll(cells(CallRow::micros, CallSetup.ROSTER, CallSetup.PEER, CallSetup.EQUIPPED_PEER));
+		cells.addAll(cells((peer) -> ratio(CallSetup.ROSTER, peer), CallSetup.PEER, CallSetup.EQUIPPED_PEER));
+		cells.addAll(cells(CallRow::bytes, CallSetup.ROSTER, CallSetup.PEER, CallSetup.EQUIPPED_PEER));
+		cells.addAll(cells(CallRow::micros, CallSetup.UNOBSERVED));
+		cells.addAll(cells((peer) -> ratio(CallSetup.UNOBSERVED, peer), CallSetup.PEER));
+		cells.addAll(cells(CallRow::bytes, CallSetup.UNOBSERVED));
 		cells.add(this.costs.values().stream().map(CallRow::compilers).collect(Collectors.joining(", ")));
 		return cells;
 	}
@@ -65,8 +69,8 @@ final class CallRow {
 			.toList();
 	}
 
-	private String ratioTo(List<CallCost> peer) {
-		List<CallCost> roster = Objects.requireNonNull(this.costs.get(CallSetup.ROSTER));
+	private String ratio(CallSetup setup, List<CallCost> peer) {
+		List<CallCost> roster = Objects.requireNonNull(this.costs.get(setup));
 		List<Double> ratios = IntStream.range(0, this.rounds)
 			.mapToObj((round) -> roster.get(round).micros() / peer.get(round).micros())
 			.toList();
