@@ -122,6 +122,8 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The compiler sets system properties, which Surefire removes when it ends in another module.
+             So .mvn/jvm.config has the two "idea" properties without which the compiler fails. -->
         <groupId>org.jetbrains.kotlin</groupId>
         <artifactId>kotlin-maven-plugin</artifactId>
         <version>2.2.21</version>
