@@ -43,7 +43,10 @@ final class ScriptLines {
 			"lanes share unknown 0%", "events maps --json", "restore script.snapshot /config/maps --dry-run --json",
 			"inspect script.snapshot --list", "teams add red", "teams passwords red --json",
 			"teams passwords red --finish --json", "completion", "config apply repository --check --json",
-			"config apply repository --prune --json", "config apply repository --check");
+			"config apply repository --prune --json", "config apply repository --check",
+			"services --host 10.0.0.7 --json", "drain --host 10.0.0.7 --why patch --json",
+			"undrain --host 10.0.0.7 --why done --json", "undrain --host 10.0.0.9", "config history maps --json",
+			"config undo maps --dry-run --json", "config undo maps --json", "config undo maps 1");
 
 	private final SortedSet<String> lines = new TreeSet<>();
 

@@ -71,7 +71,9 @@ final class StoredData {
 		StoredData data = new StoredData(server);
 		data.writeConfiguration();
 		data.writeStep();
+		data.writeUndo();
 		data.writeInstances();
+		data.writeDrainedHost();
 		data.writeLocks();
 		data.writeClaim(build);
 		data.writeTeam();
@@ -99,6 +101,29 @@ final class StoredData {
 				{"changes":[{"key":"zoom","value":"3"},{"key":"style","value":"dark"}],"reason":"night"}""");
 		this.reads.addAll(List.of("/api/v1/config/maps", "/api/v1/config/maps/zoom/versions",
 				"/api/v1/config/maps/style/versions"));
+	}
+
+	private void writeUndo() {
+		send("PUT", "/api/v1/config/tariffs/base", "{\"value\":\"1\"}");
+		send("POST", "/api/v1/config/tariffs", """
+				{"changes":[{"key":"base","value":"2"},{"key":"night","value":"3"}],"reason":"release"}""");
+		String steps = "/api/v1/config/tariffs/history/steps";
+		String release = Awaitility.await("the steps")
+			.until(() -> send("GET", steps, "").path("steps"), (found) -> found.size() == 2)
+			.at("/0/version")
+			.asString();
+		send("POST", "/api/v1/config/tariffs/history/undo", "{\"version\":\"" + release + "\"}");
+		this.reads.addAll(List.of("/api/v1/config/tariffs", steps));
+	}
+
+	private void writeDrainedHost() {
+		for (String host : List.of("10.0.0.12", "10.0.0.13")) {
+			for (String service : List.of("routes", "tiles")) {
+				register(service, "{\"address\":\"" + host + "\",\"port\":8080,\"ttl\":\"" + TTL + "\"}");
+			}
+		}
+		send("POST", "/api/v1/hosts/10.0.0.12/drain", "{\"reason\":\"patch day\"}");
+		this.reads.addAll(List.of("/api/v1/hosts/10.0.0.12", "/api/v1/services/routes", "/api/v1/services/tiles"));
 	}
 
 	/** The instance is an application's: see {@link #runApplications}. */
