@@ -5,8 +5,10 @@ import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
 
 import com.sun.net.httpserver.HttpServer;
 import io.roster.coordination.Coordination;
@@ -20,6 +22,8 @@ import io.roster.locks.replica.ZooKeeperLocks;
 final class EmbeddedLockService implements AutoCloseable {
 
 	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+
+	private static final int START_TIMEOUT_SECONDS = 60;
 
 	private static final SharedFloor floor = new SharedFloor();
 
@@ -40,7 +44,14 @@ final class EmbeddedLockService implements AutoCloseable {
 		this.queues = ZooKeeperLocks.create(this.coordination, LockOptions.defaults());
 		this.server.setExecutor(this.threads);
 		this.server.createContext("/api/v1/", new LockHandler(this.queues));
-		this.queues.started().join();
+		try {
+			this.queues.started().copy().orTimeout(START_TIMEOUT_SECONDS, TimeUnit.SECONDS).join();
+		}
+		catch (CompletionException ex) {
+			close();
+			throw new IllegalStateException("The embedded lock service has not read its locks from " + connectString,
+					ex);
+		}
 		floor.join(this.coordination.client());
 		this.server.start();
 	}

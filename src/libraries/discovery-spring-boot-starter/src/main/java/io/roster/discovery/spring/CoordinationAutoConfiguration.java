@@ -8,6 +8,7 @@ import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
+import io.roster.discovery.spring.support.Warnings;
 import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.slf4j.Logger;
@@ -76,7 +77,7 @@ public final class CoordinationAutoConfiguration {
 		boolean fromImport = imported.stream()
 			.anyMatch((importedMirrors) -> importedMirrors.coordination().client().equals(client));
 		if (!fromImport && ensembles.stream().findAny().isEmpty()) {
-			warnIfConnectStringDiffers(client, properties.getConnectString());
+			Warnings.check(() -> warnIfConnectStringDiffers(client, properties.getConnectString()));
 		}
 		CoordinationOptions options = CoordinationOptions.defaults()
 			.withAccess(access.getIfAvailable(ZnodeAccess::open))

@@ -15,6 +15,7 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
 import io.roster.discovery.lane.Lanes;
+import io.roster.discovery.spring.support.Futures;
 import org.apache.curator.CuratorZookeeperClient;
 import org.apache.curator.framework.CuratorFramework;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,8 @@ public final class ServiceLookup {
 
 	private final ServiceNames names;
 
+	private final Duration startupWait;
+
 	private final CompletableFuture<Void> readFromEnsemble;
 
 	/**
@@ -86,6 +89,7 @@ public final class ServiceLookup {
 	ServiceLookup(Directory directory, ServiceNames names, CuratorFramework client, Duration startupWait) {
 		this.directory = directory;
 		this.names = names;
+		this.startupWait = startupWait;
 		this.readFromEnsemble = directory.readFromEnsemble();
 		if (startupWait.isZero()) {
 			this.namesReady = CompletableFuture.completedFuture(null);
@@ -183,14 +187,27 @@ public final class ServiceLookup {
 		});
 	}
 
-	private static void await(CompletableFuture<Void> future) {
-		if (!future.isDone() && mayBlockCurrentThread()) {
-			future.join();
+	/**
+	 * Blocks until {@link #ready(String)} would complete, even on a non-blocking Reactor
+	 * thread. Never blocks ZooKeeper's event thread.
+	 * @param requestedName the service name as used by the caller; the service need not
+	 * exist
+	 */
+	public void awaitReady(String requestedName) {
+		if (!isEventThread()) {
+			Futures.await(this.namesReady, this.startupWait);
+			Futures.await(readIfNecessary(requestedName), FIRST_READ_TIMEOUT);
 		}
 	}
 
-	private static boolean mayBlockCurrentThread() {
-		return !Schedulers.isInNonBlockingThread() && !Thread.currentThread().getName().endsWith(EVENT_THREAD_SUFFIX);
+	private static void await(CompletableFuture<Void> future, Duration limit) {
+		if (!future.isDone() && !Schedulers.isInNonBlockingThread() && !isEventThread()) {
+			Futures.await(future, limit);
+		}
+	}
+
+	private static boolean isEventThread() {
+		return Thread.currentThread().getName().endsWith(EVENT_THREAD_SUFFIX);
 	}
 
 	/**
@@ -259,12 +276,12 @@ public final class ServiceLookup {
 	 * @return the list, empty if the service does not exist
 	 */
 	public ServiceList all(String requestedName) {
-		await(this.namesReady);
+		await(this.namesReady, this.startupWait);
 		ServiceList list = this.directory.instances(this.names.find(requestedName));
 		if (list.loaded()) {
 			return list;
 		}
-		await(readIfNecessary(requestedName));
+		await(readIfNecessary(requestedName), FIRST_READ_TIMEOUT);
 		return this.directory.instances(this.names.find(requestedName));
 	}
 
@@ -325,7 +342,7 @@ public final class ServiceLookup {
 	 * @return the names
 	 */
 	public List<String> services() {
-		await(this.namesReady);
+		await(this.namesReady, this.startupWait);
 		return this.directory.services()
 			.services()
 			.stream()

@@ -1,5 +1,6 @@
 package io.roster.config.spring.beans;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -79,7 +80,7 @@ final class GatewayRoutes {
 				.toList();
 			RouteDefinitionRouteLocator locator = new RouteDefinitionRouteLocator(
 					new PropertiesRouteDefinitionLocator(properties), predicates, filters, properties, arguments);
-			locator.getRoutes().blockLast();
+			locator.getRoutes().blockLast(Duration.ofSeconds(10));
 		}
 
 		private static RoutePredicateFactory<?> withoutEventPublisher(RoutePredicateFactory<?> factory) {

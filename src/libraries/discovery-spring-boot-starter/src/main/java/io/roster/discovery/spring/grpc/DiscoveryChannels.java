@@ -10,6 +10,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.NameResolverRegistry;
 import io.roster.discovery.spring.lane.AgentBaggage;
 import io.roster.discovery.spring.lane.CurrentLane;
+import io.roster.discovery.spring.support.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -52,13 +53,15 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 			// replace the application's own.
 			if (!this.environment.containsProperty(propertyPrefix + ".default.load-balancing-policy")) {
 				builder.defaultLoadBalancingPolicy(InstanceConnections.POLICY);
-				if (this.environment.getProperty(propertyPrefix + ".health.enabled", Boolean.class, false)) {
-					logger.warn(
-							"{}.health.enabled has no effect on {}. Roster ejects instances whose calls fail; "
-									+ "for gRPC's checks, set the load-balancing-policy round_robin",
-							propertyPrefix, target);
-				}
+				Warnings.check(() -> warnOfHealthChecks(propertyPrefix, target));
 			}
+		}
+	}
+
+	private void warnOfHealthChecks(String propertyPrefix, String target) {
+		if (this.environment.getProperty(propertyPrefix + ".health.enabled", Boolean.class, false)) {
+			logger.warn("{}.health.enabled has no effect on {}. Roster ejects instances whose calls fail; "
+					+ "for gRPC's checks, set the load-balancing-policy round_robin", propertyPrefix, target);
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.support.Futures;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -148,7 +150,7 @@ final class DiscoveryResolver extends NameResolver {
 				groups.put(Objects.requireNonNull(Lanes.laneOf(name)), resolveEndpoints(inLane));
 			}
 		}
-		this.discovery.reserves().read(this.service).block();
+		Futures.await(this.discovery.reserves().read(this.service).toFuture(), Duration.ofSeconds(1));
 		groups.put(ResolvedInstances.RESERVE, resolveEndpoints(this.discovery.reserves().instances(this.service)));
 		Set<String> listedHosts = groups.values()
 			.stream()

@@ -3,6 +3,7 @@ package io.roster.discovery.spring.lane;
 import java.util.List;
 import java.util.Objects;
 
+import io.roster.discovery.spring.support.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -41,10 +42,12 @@ public final class LaneConfiguration {
 	CurrentLane rosterCurrentLane(LaneProperties properties, ApplicationContext context) {
 		if (!properties.lanes().enabled()) {
 			properties.requireNoUseOfLanes();
-			if (isGateway(properties, context)) {
-				logger.warn("This gateway has roster.lanes.enabled=false, and does not check the header 'baggage'. "
-						+ "Its callers can choose any lane of the services behind it");
-			}
+			Warnings.check(() -> {
+				if (isGateway(properties, context)) {
+					logger.warn("This gateway has roster.lanes.enabled=false, and does not check the header 'baggage'. "
+							+ "Its callers can choose any lane of the services behind it");
+				}
+			});
 		}
 		String own = properties.ownLane();
 		if (own != null) {

@@ -13,6 +13,7 @@ import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.loadbalancer.instances.DirectoryInstanceListSupplier;
+import io.roster.discovery.spring.support.Warnings;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -200,7 +201,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 			}
 			cached = new HomeInstances(all, atHome, this.reserves.areSuspects(atHome));
 			this.home = cached;
-			this.balancers.proxyWarning().onListChanged(this.service, all);
+			Warnings.check(() -> this.balancers.proxyWarning().onListChanged(this.service, all));
 		}
 		return cached;
 	}

@@ -12,6 +12,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 
+import io.roster.discovery.spring.support.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -56,7 +57,8 @@ final class ProxyWarning {
 		}
 		List<ServiceInstance> snapshot = List.copyOf(instances);
 		try {
-			this.executor.execute(() -> snapshot.forEach((instance) -> warnIfProxied(service, instance)));
+			this.executor
+				.execute(() -> snapshot.forEach((instance) -> Warnings.check(() -> warnIfProxied(service, instance))));
 		}
 		catch (RejectedExecutionException ex) {
 			this.checkedHostsByService.remove(service);
@@ -79,13 +81,7 @@ final class ProxyWarning {
 		if (selector == null) {
 			return Proxy.NO_PROXY;
 		}
-		try {
-			return selector.select(URI.create(url)).stream().findFirst().orElse(Proxy.NO_PROXY);
-		}
-		catch (IllegalArgumentException ex) {
-			// Another registry may list a host that is not valid in a URI.
-			return Proxy.NO_PROXY;
-		}
+		return selector.select(URI.create(url)).stream().findFirst().orElse(Proxy.NO_PROXY);
 	}
 
 }

@@ -5,6 +5,7 @@ import java.util.List;
 
 import io.roster.discovery.spring.DiscoveryRoot;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
+import io.roster.discovery.spring.support.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,10 @@ record EnvironmentWarning(Settings settings, RosterDiscoveryProperties roster) i
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		Warnings.check(this::check);
+	}
+
+	private void check() {
 		List<String> separators = separatorsInNacos();
 		if (separators.isEmpty() || hasChroot() || hasOwnRoots()) {
 			return;

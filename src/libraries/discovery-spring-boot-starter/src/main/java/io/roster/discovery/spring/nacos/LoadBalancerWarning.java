@@ -1,6 +1,7 @@
 package io.roster.discovery.spring.nacos;
 
 import io.roster.discovery.spring.RosterDiscoveryProperties;
+import io.roster.discovery.spring.support.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,6 +19,10 @@ record LoadBalancerWarning(Settings settings, RosterDiscoveryProperties roster) 
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		Warnings.check(this::check);
+	}
+
+	private void check() {
 		// Nacos's condition compares the text, so "on" and "yes" do not count.
 		boolean enabled = this.settings.text(ENABLED).equalsIgnoreCase("true");
 		if (enabled && this.roster.follow() && !this.settings.isFalse("spring.cloud.loadbalancer.enabled")) {

@@ -6,6 +6,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.roster.discovery.spring.support.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,8 +49,11 @@ final class RegistrationWarning implements ApplicationListener<InstanceRegistere
 
 	@Override
 	public void onApplicationEvent(InstanceRegisteredEvent<?> event) {
-		if (event.getConfig() instanceof ZookeeperDiscoveryProperties && !this.checked.getAndSet(true)) {
-			this.registration.ifUnique(this::check);
+		// Spring Cloud also publishes the event if it has skipped the registration.
+		boolean registered = event.getConfig() instanceof ZookeeperDiscoveryProperties properties
+				&& properties.isRegister();
+		if (registered && !this.checked.getAndSet(true)) {
+			Warnings.check(() -> this.registration.ifUnique(this::check));
 		}
 	}
 

@@ -1,14 +1,13 @@
 package io.roster.discovery.spring.registration;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -54,11 +53,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	private static final Pattern HOST_NAME = Pattern.compile("[A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?");
 
 	private static final String REASON_KEY = InstanceData.STATUS_KEY + "_reason";
-
-	/**
-	 * Leaves the application one second to publish a change of its metadata.
-	 */
-	private static final Executor AFTER_TIME_TO_PUBLISH = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
 	private final Registrar registrar;
 
@@ -133,30 +127,22 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		}
 		added.instance = instance;
 		this.address.watchForChanges(instance.getAddress(), this::reconcileAll);
-		if (instance.getPayload() != null && instance.getPayload().getMetadata() instanceof ObservedMetadata metadata) {
-			metadata.setListener(() -> metadataChanged(added));
-		}
 		reconcile(added);
 	}
 
 	/**
-	 * Does not throw, because a change is correct if the application then calls
-	 * {@code register} or {@code setStatus} of its service registry.
+	 * Returns whether the instance is registered, and its map of metadata has a change
+	 * that the registration lacks. A refresh changes both, in no defined order.
 	 */
-	private synchronized void metadataChanged(AddedInstance added) {
-		if (added.registration != null && added.unpublishedChange == null) {
-			Throwable change = new IllegalStateException("The metadata was changed here");
-			added.unpublishedChange = change;
-			AFTER_TIME_TO_PUBLISH.execute(() -> reportIfUnpublished(added, change));
-		}
+	synchronized boolean hasUnpublishedMetadata(ServiceInstance<ZookeeperInstance> instance) {
+		AddedInstance added = this.instances.get(instance.getId());
+		return added != null && added.registration != null && !added.publishedMetadata.equals(metadataOf(instance))
+				&& !currentData(added).equals(added.registration.data());
 	}
 
-	private synchronized void reportIfUnpublished(AddedInstance added, Throwable change) {
-		if (change.equals(added.unpublishedChange) && added.registration != null) {
-			logger.error("The metadata of {} was changed after its registration, so callers do not see the change. "
-					+ "Change it before the application is ready, or call ServiceRegistry.register(registration) "
-					+ "after the change", added.instance.getName(), change);
-		}
+	static Map<String, String> metadataOf(ServiceInstance<ZookeeperInstance> instance) {
+		ZookeeperInstance payload = instance.getPayload();
+		return (payload != null && payload.getMetadata() != null) ? payload.getMetadata() : Map.of();
 	}
 
 	/**
@@ -382,7 +368,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 			return;
 		}
 		InstanceData effective = currentData(added);
-		added.unpublishedChange = null;
+		added.publishedMetadata = new HashMap<>(metadataOf(added.instance));
 		if (added.registration == null) {
 			added.registration = this.registrar.register(Lanes.registeredName(added.instance.getName(), this.lane),
 					effective, options(added.instance));
@@ -450,10 +436,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 
 		private @Nullable Registration registration;
 
-		/**
-		 * The stack of the first change of the metadata since the last reconciliation.
-		 */
-		private @Nullable Throwable unpublishedChange;
+		private Map<String, String> publishedMetadata = Map.of();
 
 		AddedInstance(ServiceInstance<ZookeeperInstance> instance, @Nullable Integer localPort) {
 			this.instance = instance;

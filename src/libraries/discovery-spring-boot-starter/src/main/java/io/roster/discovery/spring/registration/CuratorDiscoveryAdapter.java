@@ -6,6 +6,7 @@ import io.roster.discovery.spring.DirectoryServiceCache;
 import io.roster.discovery.spring.RosterServiceInstance;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.ServiceNames;
+import io.roster.discovery.spring.support.Warnings;
 import org.apache.curator.x.discovery.ServiceCacheBuilder;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 import org.apache.curator.x.discovery.ServiceInstance;
@@ -63,6 +64,10 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 	@Override
 	public void registerService(ServiceInstance<ZookeeperInstance> service) {
 		this.registration.put(withServiceName(service));
+		Warnings.check(() -> warnOfCallers(service));
+	}
+
+	private void warnOfCallers(ServiceInstance<ZookeeperInstance> service) {
 		boolean isNested = service.getName().lastIndexOf('/') > 0;
 		if (isNested && this.registersInCuratorLayout) {
 			logger.warn("The service {} registers as {}. Callers without Roster do not find it under its path: "

@@ -5,6 +5,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.discovery.spring.RosterDiscoveryProperties;
+import io.roster.discovery.spring.support.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -121,8 +122,12 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	@Order(1)
 	void contextClosed(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
-			deregister().join();
+			deregisterAndWait();
 		}
+	}
+
+	void deregisterAndWait() {
+		Futures.await(deregister(), this.gracePeriod.plusSeconds(TIMEOUT_SECONDS + 2));
 	}
 
 	/**
@@ -148,7 +153,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 * deregistration in progress even if the application publishes its events on other
 	 * threads.
 	 */
-	synchronized CompletableFuture<Void> deregister() {
+	private synchronized CompletableFuture<Void> deregister() {
 		if (this.registration.needsDeregistration(this.context)) {
 			this.deregistered = deregisterFromOtherRegistries().thenCombine(deregisterFromRoster(), Boolean::logicalOr)
 				.thenCompose(this::startGracePeriod);

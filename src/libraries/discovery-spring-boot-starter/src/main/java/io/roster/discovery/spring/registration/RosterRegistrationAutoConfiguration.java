@@ -13,6 +13,7 @@ import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
 import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.lane.CurrentLane;
+import io.roster.discovery.spring.support.Warnings;
 import jakarta.servlet.ServletContext;
 import org.apache.curator.x.discovery.ServiceDiscovery;
 
@@ -96,7 +97,7 @@ public final class RosterRegistrationAutoConfiguration {
 	@ConditionalOnMissingBean(search = SearchStrategy.CURRENT)
 	ServiceDiscovery<ZookeeperInstance> rosterServiceDiscovery(ApplicationRegistration registration,
 			ServiceLookup lookup, RosterDiscoveryProperties properties, ConfigurableApplicationContext context) {
-		IgnoredCuratorBeans.warn(context);
+		Warnings.check(() -> IgnoredCuratorBeans.warn(context));
 		return new CuratorDiscoveryAdapter(registration, lookup, properties.registersIn().contains(Layout.CURATOR));
 	}
 

@@ -6,11 +6,13 @@ import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.cloud.client.serviceregistry.AutoServiceRegistration;
-import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistrationAutoConfiguration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistry;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Adapts the beans with which Spring Cloud ZooKeeper registers an application.
@@ -26,11 +28,20 @@ import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegis
  * server has started.</li>
  * </ul>
  */
-final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor, BeanPostProcessor {
+final class SpringCloudRegistrationBeans
+		implements BeanFactoryPostProcessor, BeanPostProcessor, ApplicationContextAware {
 
 	private static final String REGISTRATION_BEAN = "serviceInstanceRegistration";
 
+	@SuppressWarnings("NullAway.Init") // Spring sets it before any other callback
+	private ConfigurableApplicationContext context;
+
 	private boolean usesDefaultRegistration;
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.context = (ConfigurableApplicationContext) context;
+	}
 
 	/**
 	 * Marks Spring Cloud ZooKeeper's auto-registration, registry and registration beans
@@ -53,7 +64,7 @@ final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor, Be
 
 	/**
 	 * Makes Spring Cloud ZooKeeper's own registration bean build its description, and
-	 * observes the metadata. A bean of the application is left unchanged, because it may
+	 * watches the metadata. A bean of the application is left unchanged, because it may
 	 * already have a port.
 	 */
 	@Override
@@ -64,8 +75,7 @@ final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor, Be
 				// Spring Cloud replaces this port with that of the web server.
 				registration.setPort(0);
 			}
-			ZookeeperInstance payload = registration.getServiceInstance().getPayload();
-			payload.setMetadata(new ObservedMetadata(payload.getMetadata()));
+			new LateMetadataWarning(this.context, registration).watch();
 		}
 		return bean;
 	}

@@ -53,7 +53,7 @@ final class TomcatStop implements LifecycleListener, InitializingBean, Disposabl
 	@Override
 	public void lifecycleEvent(LifecycleEvent event) {
 		if (Lifecycle.BEFORE_STOP_EVENT.equals(event.getType())) {
-			this.deregistration.deregister().join();
+			this.deregistration.deregisterAndWait();
 		}
 	}
 

@@ -1,10 +1,14 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Future;
+import java.util.concurrent.ThreadFactory;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 import io.roster.discovery.InstanceData;
@@ -15,6 +19,7 @@ import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.AfterParameterizedClassInvocation;
 import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
@@ -22,6 +27,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import reactor.core.publisher.Flux;
+import reactor.core.scheduler.Scheduler;
+import reactor.core.scheduler.Schedulers;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.boot.SpringApplication;
@@ -49,11 +56,14 @@ import static org.awaitility.Awaitility.await;
 @ParameterizedClass
 @CsvSource({ "true, -1", "true, 1", "false, -1", "false, 1" })
 @Tag("slow")
+@Isolated("a test replaces the schedulers of Reactor")
 @SuppressWarnings("NullAway.Init") // the application starts once for all tests
 class OtherRegistriesTests {
 
 	static final List<String> CONFIGURATIONS = List.of("weighted", "zone-preference", "request-based-sticky-session",
 			"same-instance-preference", "subset");
+
+	private static final Duration CACHE_TTL = Duration.ofSeconds(2);
 
 	private static final Map<String, List<ServiceInstance>> OTHER = new ConcurrentHashMap<>();
 
@@ -70,10 +80,11 @@ class OtherRegistriesTests {
 	@BeforeParameterizedClassInvocation
 	static void start(boolean reactive, int order) {
 		ensemble = LocalEnsemble.start(1);
-		List<String> properties = new ArrayList<>(List.of(TestApplication.NO_SERVER,
-				"spring.cloud.discovery.reactive.enabled=" + reactive, "spring.cloud.loadbalancer.zone=north",
-				"roster.discovery.drain-grace=0s", "spring.cloud.loadbalancer.configurations=zone-preference",
-				"spring.cloud.discovery.client.simple.instances.unrelated[0].uri=http://127.0.0.1:1"));
+		List<String> properties = new ArrayList<>(
+				List.of(TestApplication.NO_SERVER, "spring.cloud.discovery.reactive.enabled=" + reactive,
+						"spring.cloud.loadbalancer.zone=north", "spring.cloud.loadbalancer.cache.ttl=" + CACHE_TTL,
+						"roster.discovery.drain-grace=0s", "spring.cloud.loadbalancer.configurations=zone-preference",
+						"spring.cloud.discovery.client.simple.instances.unrelated[0].uri=http://127.0.0.1:1"));
 		for (String name : CONFIGURATIONS) {
 			properties.add("spring.cloud.loadbalancer.clients." + name + ".configurations=" + name);
 		}
@@ -131,6 +142,44 @@ class OtherRegistriesTests {
 		assertThat(supplied("unanswered")).containsExactly(1);
 	}
 
+	/**
+	 * The first call in a lane continues on these threads, and health checks start there.
+	 */
+	@Test
+	void theFirstListNeedsNoFurtherThreadOfTheParallelScheduler() throws Exception {
+		caller.getBean(Registrar.class).register("unread", at(1));
+		await().until(() -> caller.getBean(ServiceLookup.class).services().contains("unread"));
+		inOther("unread", Map.of(), 3);
+		ServiceInstanceListSupplier supplier = supplier("unread");
+		Scheduler oneCore = Schedulers.newParallel("one-core", 1);
+		Schedulers.Snapshot original = Schedulers.setFactoryWithSnapshot(new Schedulers.Factory() {
+			@Override
+			public Scheduler newParallel(int parallelism, ThreadFactory threads) {
+				return oneCore;
+			}
+		});
+		try {
+			Future<List<ServiceInstance>> list = supplier.get().subscribeOn(oneCore).next().toFuture();
+			assertThat(list.get(30, TimeUnit.SECONDS)).extracting(ServiceInstance::getPort).containsOnly(1, 3);
+		}
+		finally {
+			Schedulers.resetFrom(original);
+		}
+	}
+
+	@Test
+	void theListAfterTheExpiryOfTheCacheHasNoInstanceThatWentOffline() {
+		inRoster("offline", at(1));
+		inOther("offline", Map.of(), 1, 3);
+		assertThat(supplied("offline")).containsOnly(1, 3);
+		OTHER.remove("offline");
+		inOther("offline", Map.of(), 1);
+		// Only the first list after the pause counts, because the cache would keep it.
+		List<Integer> next = await().pollDelay(CACHE_TTL.plusMillis(500))
+			.until(() -> supplied("offline"), Objects::nonNull);
+		assertThat(next).containsOnly(1);
+	}
+
 	@Test
 	void anAddressInThePropertiesStaysAFallback() {
 		inRoster("unrelated", at(2));
@@ -169,10 +218,16 @@ class OtherRegistriesTests {
 	}
 
 	private static List<Integer> supplied(String service) {
-		ServiceInstanceListSupplier supplier = caller.getBean(LoadBalancerClientFactory.class)
+		return Objects.requireNonNull(supplier(service).get().blockFirst())
+			.stream()
+			.map(ServiceInstance::getPort)
+			.toList();
+	}
+
+	private static ServiceInstanceListSupplier supplier(String service) {
+		return caller.getBean(LoadBalancerClientFactory.class)
 			.getProvider(service, ServiceInstanceListSupplier.class)
 			.getObject();
-		return Objects.requireNonNull(supplier.get().blockFirst()).stream().map(ServiceInstance::getPort).toList();
 	}
 
 	record BlockingRegistry(int getOrder) implements DiscoveryClient {

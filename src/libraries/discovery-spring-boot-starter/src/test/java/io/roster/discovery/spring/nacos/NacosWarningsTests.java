@@ -140,6 +140,28 @@ class NacosWarningsTests {
 
 	@Test
 	@Tag("slow")
+	void anApplicationThatDoesNotRegisterInRosterNeedsNoWarning(CapturedOutput output) {
+		application(new String[] { ZOOKEEPER + "register=false", NACOS + "ip=127.0.0.2", NACOS + "port=7001",
+				NACOS + "service=billing" })
+			.run()
+			.close();
+		assertNoWarning(output);
+	}
+
+	/**
+	 * The conditions on this property compare its text, and only the warning converts it.
+	 */
+	@Test
+	@Tag("slow")
+	void aValueThatAWarningCannotReadDoesNotFailTheStart() {
+		try (ConfigurableApplicationContext context = application(TRAPS, "spring.cloud.loadbalancer.enabled=never")
+			.run()) {
+			assertThat(context.isRunning()).isTrue();
+		}
+	}
+
+	@Test
+	@Tag("slow")
 	void leftoverPropertiesNeedNoWarning(CapturedOutput output) {
 		for (String off : List.of("neighbours.nacos=false", NACOS + "enabled=false",
 				"roster.discovery.enabled=false")) {

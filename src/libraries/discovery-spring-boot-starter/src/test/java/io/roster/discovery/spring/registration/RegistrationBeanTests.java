@@ -1,10 +1,9 @@
 package io.roster.discovery.spring.registration;
 
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
@@ -19,11 +18,13 @@ import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
+import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryProperties;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistry;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.support.GenericApplicationContext;
+import org.springframework.util.SerializationUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -45,37 +46,23 @@ class RegistrationBeanTests {
 
 			ZookeeperRegistration registration = context.getBean(ZookeeperRegistration.class);
 			ZookeeperServiceRegistry registry = context.getBean(ZookeeperServiceRegistry.class);
+			assertThat(metadata(registration))
+				.isSameAs(context.getBean(ZookeeperDiscoveryProperties.class).getMetadata());
+			assertThat(SerializationUtils.clone(new AtomicReference<>(metadata(registration))).get())
+				.containsEntry("bean", "1");
 			metadata(registration).put("published", "4");
 			registry.register(registration);
 			awaitMetadata(context, Map.of("published", "4"));
-			await().during(Duration.ofMillis(1200)).until(() -> !output.getAll().contains(ERROR));
+			await().during(Duration.ofMillis(2200)).until(() -> !output.getAll().contains(ERROR));
 
 			metadata(registration).put("late", "5");
 			metadata(registration).remove("bean");
 			await().untilAsserted(() -> assertThat(output).containsOnlyOnce(ERROR)
-				.contains("ServiceRegistry.register(registration)", "at " + getClass().getName()));
+				.contains("ServiceRegistry.register(registration)"));
 			registry.register(registration);
 			awaitMetadata(context, Map.of("late", "5"));
 			assertThat(instance(context).getMetadata()).doesNotContainKey("bean");
 		}
-	}
-
-	@Test
-	void eachWayToChangeTheMetadataIsObserved() {
-		Map<String, String> backing = new HashMap<>(Map.of("a", "1"));
-		ObservedMetadata metadata = new ObservedMetadata(backing);
-		AtomicInteger changes = new AtomicInteger();
-		metadata.setListener(changes::incrementAndGet);
-		metadata.put("a", "1");
-		metadata.remove("missing");
-		assertThat(changes).hasValue(0);
-		metadata.replaceAll((key, value) -> "2");
-		metadata.putIfAbsent("b", "3");
-		assertThat(backing).isEqualTo(Map.of("a", "2", "b", "3"));
-		metadata.keySet().remove("a");
-		metadata.clear();
-		assertThat(backing).isEmpty();
-		assertThat(changes).hasValue(4);
 	}
 
 	private static SpringApplication labellingApplication(LocalEnsemble ensemble) {

@@ -16,6 +16,7 @@ import io.roster.discovery.spring.loadbalancer.gateway.FailoverProxyExchange;
 import io.roster.discovery.spring.loadbalancer.gateway.FailoverWebSocketClient;
 import io.roster.discovery.spring.loadbalancer.reactive.FailoverExchangeFilter;
 import io.roster.discovery.spring.loadbalancer.reactive.ReactorNettyClients;
+import io.roster.discovery.spring.support.Warnings;
 import org.apache.hc.client5.http.impl.classic.HttpClientBuilder;
 
 import org.springframework.beans.factory.BeanFactory;
@@ -63,7 +64,7 @@ class FailoverConfiguration {
 	@Bean
 	Failover rosterFailover(RosterDiscoveryProperties properties, Environment environment,
 			ReactiveLoadBalancer.Factory<ServiceInstance> loadBalancers) {
-		IgnoredRetryProperties.warn(environment);
+		Warnings.check(() -> IgnoredRetryProperties.warn(environment));
 		return new Failover(properties.failover().maxAttempts(), loadBalancers::getProperties);
 	}
 

@@ -4,8 +4,11 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.support.Futures;
+import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Mono;
 
 import org.springframework.cloud.client.ServiceInstance;
@@ -29,15 +32,38 @@ record MergedInstances(String service, ServiceLookup lookup, OtherRegistries oth
 	 */
 	Mono<List<ServiceInstance>> get() {
 		return this.lookup.ready(this.service).then(Mono.defer(() -> {
-			if (this.lookup.all(this.service).instances().isEmpty()) {
+			if (!isInDirectory()) {
 				return Mono.empty();
 			}
-			Mono<List<ServiceInstance>> inOthers = this.others.recent();
-			if (this.directoryFirst && !this.lookup.routable(this.service).isEmpty()) {
-				inOthers = inOthers.timeout(MAX_WAIT, Mono.just(List.of()));
-			}
-			return inOthers.map(this::merge);
+			return this.others.recent().timeout(maxWait(), Mono.just(List.of())).map(this::merge);
 		}));
+	}
+
+	/**
+	 * Returns what {@link #get()} would emit, or {@code null}. Spring Cloud also calls a
+	 * blocking client on Reactor's parallel scheduler, so this wait must not depend on
+	 * that scheduler, as {@code get()} does.
+	 */
+	@Nullable List<ServiceInstance> await() {
+		this.lookup.awaitReady(this.service);
+		if (!isInDirectory()) {
+			return null;
+		}
+		CompletableFuture<List<ServiceInstance>> inOthers = this.others.recent().toFuture();
+		Futures.await(inOthers, maxWait());
+		return merge(inOthers.getNow(List.of()));
+	}
+
+	private boolean isInDirectory() {
+		return !this.lookup.all(this.service).instances().isEmpty();
+	}
+
+	private Duration maxWait() {
+		if (this.directoryFirst && !this.lookup.routable(this.service).isEmpty()) {
+			return MAX_WAIT;
+		}
+		// The query's own timeout comes first, because it yields the last result.
+		return OtherRegistries.QUERY_TIMEOUT.plus(MAX_WAIT);
 	}
 
 	private List<ServiceInstance> merge(List<ServiceInstance> inOthers) {

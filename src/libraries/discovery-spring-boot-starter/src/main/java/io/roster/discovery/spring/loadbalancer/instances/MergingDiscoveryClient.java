@@ -63,8 +63,7 @@ public final class MergingDiscoveryClient implements DiscoveryClient {
 		if (!service.equals(this.merged.service())) {
 			return this.composite.getInstances(service);
 		}
-		// Spring Cloud also calls this method on event loops, where block() would throw.
-		List<ServiceInstance> instances = this.merged.get().toFuture().join();
+		List<ServiceInstance> instances = this.merged.await();
 		return (instances != null) ? instances : this.composite.getInstances(service);
 	}
 

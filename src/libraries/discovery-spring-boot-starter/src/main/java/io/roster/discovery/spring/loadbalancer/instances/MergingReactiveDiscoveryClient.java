@@ -51,9 +51,9 @@ public final class MergingReactiveDiscoveryClient implements ReactiveDiscoveryCl
 				new MergedInstances(service, lookup, others, directoryFirst));
 	}
 
-	/** Does not wait, because this client only reads properties. */
+	/** This client only reads properties, so it answers at once. */
 	private static boolean lists(SimpleReactiveDiscoveryClient client, String service) {
-		return Boolean.TRUE.equals(client.getInstances(service).hasElements().toFuture().join());
+		return Boolean.TRUE.equals(client.getInstances(service).hasElements().toFuture().getNow(false));
 	}
 
 	@Override

@@ -35,7 +35,7 @@ public final class OtherRegistries {
 
 	private static final Duration CACHE_DURATION = Duration.ofSeconds(1);
 
-	private static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+	static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
 
 	private static final long MAX_RESULT_AGE_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -54,7 +54,10 @@ public final class OtherRegistries {
 
 	private volatile long lastResultNanos = System.nanoTime();
 
-	private volatile boolean answered;
+	private volatile long lastUseNanos = System.nanoTime();
+
+	/** Whether the last result is from before a pause in the use of {@link #recent()}. */
+	private volatile boolean outdated = true;
 
 	private volatile boolean failing;
 
@@ -84,7 +87,7 @@ public final class OtherRegistries {
 		this.instances = query.subscribeOn(Schedulers.boundedElastic()).timeout(QUERY_TIMEOUT).doOnNext((answer) -> {
 			this.lastResult = answer;
 			this.lastResultNanos = System.nanoTime();
-			this.answered = true;
+			this.outdated = false;
 			this.failing = false;
 		}).onErrorResume((failure) -> {
 			if (!this.failing) {
@@ -137,19 +140,22 @@ public final class OtherRegistries {
 	}
 
 	/**
-	 * Returns the other registries' instances. Waits for a response only if there is no
-	 * recent one, and the last query has not failed.
+	 * Returns the other registries' instances. After a pause, waits for a new response
+	 * unless the last query has failed: the pause may be Spring Cloud's cache, which
+	 * would keep an old result for a second period. Calls without a pause do not wait,
+	 * because they keep the result up to date.
 	 */
 	Mono<List<ServiceInstance>> recent() {
-		if (!this.failing && (!this.answered || isOld())) {
+		long now = System.nanoTime();
+		if (now - this.lastUseNanos > CACHE_DURATION.toNanos()) {
+			this.outdated = true;
+		}
+		this.lastUseNanos = now;
+		if (this.outdated && !this.failing) {
 			return this.instances;
 		}
 		Disposable unused = this.instances.subscribe();
 		return Mono.just(this.lastResult);
-	}
-
-	private boolean isOld() {
-		return System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
 	}
 
 	List<ServiceInstance> merge(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
@@ -192,7 +198,7 @@ public final class OtherRegistries {
 
 	/** Discards an old result, because other programs may use its addresses by now. */
 	private List<ServiceInstance> getLastAndRefresh() {
-		boolean old = !this.failing && isOld();
+		boolean old = !this.failing && System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
 		Disposable unused = this.instances.subscribe();
 		return old ? List.of() : this.lastResult;
 	}
