@@ -42,9 +42,6 @@ public final class DataComparison {
 	/** Has a reserve for members that have not applied the last writes yet. */
 	private static final int CONFIRMING_WRITES = (COMPARED_CHECKSUMS + 1) * WRITES_PER_CHECKSUM;
 
-	/** A difference can end with a single write, which causes no checksum. */
-	private static final Duration CONFIRMATION_INTERVAL = Duration.ofMinutes(2);
-
 	/** Keeps refused commands from filling a member's log. */
 	private static final Duration PAUSE_AFTER_REFUSAL = Duration.ofHours(1);
 
@@ -54,7 +51,12 @@ public final class DataComparison {
 
 	private final IntConsumer emptyWrites;
 
-	private @Nullable Long confirmedAt;
+	/** The members of the last round, if their checksums differed. */
+	private List<MemberAddress> suspects = List.of();
+
+	private long suspectedAtZxid;
+
+	private boolean confirmed;
 
 	/**
 	 * Creates a comparison.
@@ -70,7 +72,7 @@ public final class DataComparison {
 	/**
 	 * Queries the serving members, and blocks until they have answered. Compares only
 	 * members of the same version, because the answer does not name its algorithm. If the
-	 * checksums differ, also blocks for the writes that cause new ones.
+	 * checksums begin to differ, also blocks for the writes that cause new ones.
 	 * @param status the current status of the members
 	 * @param timeout the maximum time to wait for each round of queries
 	 * @param tls the TLS context, or {@code null} without TLS
@@ -85,33 +87,37 @@ public final class DataComparison {
 		this.refusedAt.keySet().retainAll(serving.stream().map(MemberStatus::address).toList());
 		this.refusedAt.values().removeIf((time) -> this.ticker.getAsLong() - time > PAUSE_AFTER_REFUSAL.toNanos());
 		Map<MemberStatus, Checksums> recorded = queryAll(serving, timeout, tls);
-		if (!anyDiffer(recorded.values())) {
-			this.confirmedAt = null;
-		}
-		else if (needsConfirmation()) {
+		if (anyDiffer(recorded.values())) {
 			confirm(recorded, timeout, tls);
 		}
-		return this.confirmedAt != null;
-	}
-
-	private boolean needsConfirmation() {
-		return this.confirmedAt == null || this.ticker.getAsLong() - this.confirmedAt > CONFIRMATION_INTERVAL.toNanos();
+		else {
+			this.suspects = List.of();
+			this.confirmed = false;
+		}
+		return this.confirmed;
 	}
 
 	/**
 	 * A member that has listed checksums has finished its snapshot, so later checksums
-	 * describe its real data. Without such checksums, the last result stays.
+	 * describe its real data. The suspicion keeps its zxid until a further member
+	 * answers, because a member that lags lists these checksums only in a later round.
 	 */
 	private void confirm(Map<MemberStatus, Checksums> recorded, Duration timeout, @Nullable Supplier<SSLContext> tls) {
-		long newestZxid = recorded.values().stream().mapToLong(Checksums::newestZxid).max().orElseThrow();
-		this.emptyWrites.accept(CONFIRMING_WRITES);
-		Collection<Checksums> current = queryAll(List.copyOf(recorded.keySet()), timeout, tls).values();
-		if (anyDiffer(current.stream().map((checksums) -> checksums.after(newestZxid)).toList())) {
-			this.confirmedAt = this.ticker.getAsLong();
+		List<MemberAddress> members = recorded.keySet().stream().map(MemberStatus::address).toList();
+		Collection<Checksums> current = recorded.values();
+		if (!this.suspects.containsAll(members)) {
+			this.suspectedAtZxid = current.stream().mapToLong(Checksums::newestZxid).max().orElseThrow();
 		}
-		else if (!anyDiffer(current)) {
-			this.confirmedAt = null;
+		this.suspects = members;
+		if (sinceSuspicion(current).stream().allMatch((checksums) -> checksums.byZxid().size() < COMPARED_CHECKSUMS)) {
+			this.emptyWrites.accept(CONFIRMING_WRITES);
+			current = queryAll(List.copyOf(recorded.keySet()), timeout, tls).values();
 		}
+		this.confirmed |= anyDiffer(sinceSuspicion(current));
+	}
+
+	private List<Checksums> sinceSuspicion(Collection<Checksums> all) {
+		return all.stream().map((checksums) -> checksums.after(this.suspectedAtZxid)).toList();
 	}
 
 	private static boolean anyDiffer(Collection<Checksums> all) {

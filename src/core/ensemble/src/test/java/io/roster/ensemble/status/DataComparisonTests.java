@@ -2,6 +2,7 @@ package io.roster.ensemble.status;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 
 import io.roster.ensemble.Clients;
@@ -41,14 +42,39 @@ class DataComparisonTests {
 			DamagedData.cause(ensemble, folder);
 			await().atMost(BOUND).until(() -> comparison.differs(ensemble.status(), BOUND, null));
 			int confirmed = this.confirmations;
+			this.now += Duration.ofHours(1).toNanos();
 			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isTrue();
 			assertThat(this.confirmations).isEqualTo(confirmed);
 
 			try (ZooKeeper client = Clients.connect(ensemble.connectString())) {
 				client.delete("/damaged", -1);
 			}
-			this.now += Duration.ofMinutes(3).toNanos();
+			writeNothing(ensemble, 128);
 			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aDifferenceCountsIfTheNewChecksumsArriveLate(@TempDir Path folder) throws Exception {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(3, folder, LocalEnsemble.FAST)) {
+			int intact = ensemble.followerIds().get(1);
+			DamagedData.cause(ensemble, folder);
+			await().atMost(BOUND).until(() -> ensemble.status().members().stream().allMatch(MemberStatus::isServing));
+			List<Integer> writes = new ArrayList<>();
+			DataComparison comparison = new DataComparison(() -> this.now, writes::add);
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
+			writeNothing(ensemble, writes.remove(0));
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isTrue();
+			ensemble.stop(intact);
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isTrue();
+			assertThat(writes).isEmpty();
+
+			// A member that returns may have taken a snapshot.
+			ensemble.start(intact, false);
+			await().atMost(BOUND).until(() -> ensemble.status().members().stream().allMatch(MemberStatus::isServing));
+			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isTrue();
+			assertThat(writes).hasSize(1);
 		}
 	}
 
@@ -59,12 +85,13 @@ class DataComparisonTests {
 			await().atMost(BOUND).until(() -> ensemble.status().members().stream().allMatch(MemberStatus::isServing));
 			DataComparison withoutWrites = new DataComparison(() -> this.now, (count) -> this.confirmations++);
 			assertThat(withoutWrites.differs(ensemble.status(), BOUND, null)).isFalse();
-			assertThat(this.confirmations).isEqualTo(1);
+			assertThat(withoutWrites.differs(ensemble.status(), BOUND, null)).isFalse();
+			assertThat(this.confirmations).as("lost writes are repeated").isEqualTo(2);
 
 			DataComparison comparison = comparison(ensemble);
 			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
 			assertThat(comparison.differs(ensemble.status(), BOUND, null)).isFalse();
-			assertThat(this.confirmations).isEqualTo(2);
+			assertThat(this.confirmations).isEqualTo(3);
 		}
 	}
 
