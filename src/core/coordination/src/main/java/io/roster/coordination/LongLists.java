@@ -2,15 +2,18 @@ package io.roster.coordination;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.LongSupplier;
 
 import org.apache.zookeeper.KeeperException.Code;
 
 /**
  * The lists of children that may exceed the client's {@code jute.maxbuffer}. A request
- * for such a list would break the connection for the whole process, so the list must be
- * {@linkplain ListMeasurement measured} first. Guarded by the mirror's lock.
+ * for such a list would break the connection for the whole process, so the list is
+ * {@linkplain ListMeasurement measured} first. A list that cannot be measured is
+ * requested with growing pauses. Guarded by the mirror's lock.
  */
 final class LongLists {
 
@@ -19,13 +22,9 @@ final class LongLists {
 	 */
 	private static final long VALID_NANOS = Duration.ofMinutes(10).toNanos();
 
-	/** The bytes of a name of 256 characters. Usual names are much shorter. */
-	private static final int LONG_NAME_BYTES = 260;
-
 	private final LongSupplier ticker;
 
-	/** The number of children at the last lost connection, by path. */
-	private final Map<String, Integer> suspects = new HashMap<>();
+	private final Set<String> suspects = new HashSet<>();
 
 	private final Map<String, Size> oversized = new HashMap<>();
 
@@ -36,20 +35,20 @@ final class LongLists {
 	/**
 	 * Records that the connection was lost again while only this list was being read.
 	 */
-	void suspect(String path, int children) {
-		this.suspects.put(path, children);
+	void suspect(String path) {
+		this.suspects.add(path);
 	}
 
 	/**
 	 * Returns whether the list may be requested only after a measurement.
 	 */
 	boolean isSuspect(String path) {
-		return this.suspects.containsKey(path);
+		return this.suspects.contains(path);
 	}
 
 	/**
-	 * Runs the step once a suspect is found to fit into a response. Otherwise ends the
-	 * watch, and delays the mirror's next attempt.
+	 * Runs the step if a suspect fits into a response, or if no separate session can list
+	 * it. Otherwise ends the watch, and delays the mirror's next attempt.
 	 */
 	void continueIfFits(SubtreeWatch watch, String path, int children, Runnable step) {
 		int buffer = watch.maxResponseBytes();
@@ -67,11 +66,11 @@ final class LongLists {
 			watch.mirror.detach(watch, Code.CONNECTIONLOSS);
 			return;
 		}
-		int buffer = watch.maxResponseBytes();
-		boolean isMeasured = measurement.outcome() == ListMeasurement.Outcome.MEASURED;
-		long bytes = isMeasured ? measurement.bytes() : estimateSize(path, children, buffer);
-		if (bytes >= buffer) {
-			this.oversized.put(path, new Size(children, bytes, this.ticker.getAsLong()));
+		if (measurement.outcome() == ListMeasurement.Outcome.UNAVAILABLE) {
+			watch.mirror.retry().recordUnmeasuredListing(path, children);
+		}
+		else if (measurement.bytes() >= watch.maxResponseBytes()) {
+			this.oversized.put(path, new Size(children, measurement.bytes(), this.ticker.getAsLong()));
 			giveUp(watch, path, children);
 			return;
 		}
@@ -91,16 +90,6 @@ final class LongLists {
 			return false;
 		}
 		return size.bytes() * children / Math.max(1, size.children()) >= buffer;
-	}
-
-	/**
-	 * Estimates the size of a suspect that cannot be measured. By this estimate, the list
-	 * fits if even long names would, or if it has lost a tenth of its children.
-	 */
-	private long estimateSize(String path, int children, int buffer) {
-		int childrenAtLoss = Math.max(1, this.suspects.getOrDefault(path, children));
-		long bytesAtLoss = Math.min((long) childrenAtLoss * LONG_NAME_BYTES, buffer * 10L / 9);
-		return bytesAtLoss * children / childrenAtLoss;
 	}
 
 	void clear() {

@@ -33,6 +33,12 @@ final class ReadRetry {
 	 */
 	private static final int MAX_DOUBLINGS_AFTER_REFUSAL = 4;
 
+	/**
+	 * The higher backoff limit for a list of unknown size, because each attempt may break
+	 * the connection of the whole process.
+	 */
+	private static final int MAX_DOUBLINGS_WITHOUT_MEASUREMENT = 10;
+
 	private final String root;
 
 	private final ZnodeAccess access;
@@ -46,6 +52,8 @@ final class ReadRetry {
 	private boolean missingLogged;
 
 	private boolean longListLogged;
+
+	private boolean unknownSizeLogged;
 
 	private int failures;
 
@@ -84,6 +92,7 @@ final class ReadRetry {
 		this.failures = 0;
 		this.pauses = 0;
 		this.longListLogged = false;
+		this.unknownSizeLogged = false;
 		this.dueAt = this.ticker.getAsLong();
 		if (this.refusal != null) {
 			logger.info("{} may be read now", this.root);
@@ -94,12 +103,12 @@ final class ReadRetry {
 	/**
 	 * Records that the connection was lost during a read. Up to {@link #QUICK_ATTEMPTS}
 	 * failures since the last success, including error responses, this adds no delay,
-	 * because smaller reads may solve the problem. Later retries are delayed. Nothing is
-	 * logged in either case.
+	 * because smaller reads may solve the problem. Later retries are delayed, unless a
+	 * delay is already pending. Nothing is logged in either case.
 	 */
 	void recordConnectionLoss() {
 		this.failures++;
-		if (this.failures > QUICK_ATTEMPTS) {
+		if (this.failures > QUICK_ATTEMPTS && mayTryAgain()) {
 			backOff(MAX_DOUBLINGS);
 		}
 	}
@@ -172,14 +181,28 @@ final class ReadRetry {
 
 	/**
 	 * Delays the next attempt because the connection of a {@link ListMeasurement} broke,
-	 * too. Logs a warning only if this is the first delay since the last success.
+	 * too.
 	 */
 	void recordLostMeasurement(String path, int children) {
-		if (backOff(MAX_DOUBLINGS)) {
-			logger.warn(
-					"The connection broke three times while the {} children of {} were being listed. Trying again. "
-							+ "If the network is sound, the list is many times larger than jute.maxbuffer",
-					children, path);
+		backOff(MAX_DOUBLINGS);
+		warnOfUnknownSize(path, children);
+	}
+
+	/**
+	 * Records that a list of unknown size is about to be requested, and delays the next
+	 * attempt in case this one breaks the connection.
+	 */
+	void recordUnmeasuredListing(String path, int children) {
+		backOff(MAX_DOUBLINGS_WITHOUT_MEASUREMENT);
+		warnOfUnknownSize(path, children);
+	}
+
+	private void warnOfUnknownSize(String path, int children) {
+		if (!this.unknownSizeLogged) {
+			this.unknownSizeLogged = true;
+			logger.warn("The connection broke repeatedly while the {} children of {} were being listed. Trying again, "
+					+ "with growing pauses. If this goes on although the network is sound, raise the system property "
+					+ "jute.maxbuffer here and on the servers, or keep fewer nodes there", children, path);
 		}
 	}
 

@@ -14,7 +14,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -87,14 +86,15 @@ class MirrorBrokenReadTests {
 	}
 
 	/** Roster does not know the credentials that an application gives its own client. */
-	@Test
-	void aShortListThatOnlyTheApplicationsClientMayReadIsReadAfterRepeatedBreaks() throws Exception {
+	@ParameterizedTest
+	@CsvSource({ "33, 2", "5000, 3" })
+	void aListThatOnlyTheApplicationsClientMayReadIsReadAfterRepeatedBreaks(int children, int breaks) throws Exception {
 		this.client.getZookeeperClient().getZooKeeper().addAuthInfo("digest", Expect.bytes("shop:secret"));
 		this.client.create().withACL(Ids.CREATOR_ALL_ACL).forPath(this.root);
-		Expect.createMany(this.client, this.root, 0, 33);
-		AtomicInteger remaining = breakAtTheListing(2);
+		Expect.createMany(this.client, this.root, 0, children);
+		AtomicInteger remaining = breakAtTheListing(breaks);
 		Mirror mirror = this.coordination.mirror(this.root, MirrorOptions.namesOnly());
-		Expect.within(BOUND, () -> assertThat(mirror.snapshot().children(this.root)).hasSize(33));
+		Expect.within(BOUND, () -> assertThat(mirror.snapshot().children(this.root)).hasSize(children));
 		assertThat(remaining).hasValue(0);
 	}
 

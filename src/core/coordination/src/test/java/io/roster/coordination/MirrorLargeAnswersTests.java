@@ -9,6 +9,7 @@ import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
 import org.junit.jupiter.api.AfterAll;
@@ -247,6 +248,36 @@ class MirrorLargeAnswersTests {
 				assertThat(mirror.snapshot().size()).isEqualTo(100);
 			});
 			assertThat(log.lines()).filteredOn((line) -> line.contains("cannot be listed")).hasSize(1);
+		}
+	}
+
+	@Test
+	void anOversizedChildListThatCannotBeMeasuredIsTriedAfterAPause() throws Exception {
+		AtomicLong now = new AtomicLong();
+		ZKClientConfig smallBuffer = new ZKClientConfig();
+		smallBuffer.setProperty(ZKConfig.JUTE_MAXBUFFER, "4096");
+		try (LogLines log = LogLines.of(SubtreeMirror.class);
+				CuratorFramework client = client(smallBuffer);
+				Coordination coordination = Coordination.over(client,
+						new CoordinationOptions(now::get, Duration.ofMillis(100)))) {
+			client.getZookeeperClient().getZooKeeper().addAuthInfo("digest", Expect.bytes("shop:secret"));
+			client.create().withACL(Ids.CREATOR_ALL_ACL).forPath("/private");
+			for (int i = 0; i < 20; i++) {
+				client.create().forPath("/private/%0250d".formatted(i));
+			}
+			Mirror mirror = coordination.mirror("/private", MirrorOptions.withData());
+			Expect.within(Duration.ofSeconds(60), () -> assertThat(coordination.status().reconnects()).isEqualTo(3));
+			for (int i = 5; i < 20; i++) {
+				client.delete().forPath("/private/%0250d".formatted(i));
+			}
+			assertThat(mirror.snapshot().loaded()).isFalse();
+			now.addAndGet(Duration.ofSeconds(1).toNanos());
+			assertThat(Expect.loaded(mirror).snapshot().size()).isEqualTo(5);
+			assertThat(coordination.status().reconnects()).isEqualTo(3);
+			assertThat(log.lines()).filteredOn((line) -> line.contains("children of /private"))
+				.singleElement()
+				.asString()
+				.contains("jute.maxbuffer");
 		}
 	}
 
