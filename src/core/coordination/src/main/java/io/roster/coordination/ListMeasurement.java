@@ -27,6 +27,9 @@ record ListMeasurement(Outcome outcome, int bytes) {
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
+	/** The limit of the listing. ZooKeeper's client has none by default. */
+	private static final Duration REQUEST_TIMEOUT = Duration.ofMinutes(2);
+
 	/** The factor by which the buffer is larger. The heap must hold such a list once. */
 	private static final int BUFFER_FACTOR = 8;
 
@@ -74,6 +77,7 @@ record ListMeasurement(Outcome outcome, int bytes) {
 		ZKClientConfig config = new ZKClientConfig();
 		long largerBuffer = Math.min((long) buffer * BUFFER_FACTOR, Integer.MAX_VALUE);
 		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Long.toString(largerBuffer));
+		config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Long.toString(REQUEST_TIMEOUT.toMillis()));
 		String connectString = coordination.client().getZookeeperClient().getCurrentConnectionString();
 		return Coordination.buildClient(CuratorFrameworkFactory.builder().zkClientConfig(config), connectString,
 				TIMEOUT, coordination.access(), coordination.tls());

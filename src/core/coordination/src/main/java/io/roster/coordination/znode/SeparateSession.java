@@ -28,6 +28,9 @@ public final class SeparateSession implements AutoCloseable {
 
 	private static final int TIMEOUT_MILLIS = 30_000;
 
+	/** The limit of a blocking request. ZooKeeper's client has none by default. */
+	private static final int REQUEST_TIMEOUT_MILLIS = 120_000;
+
 	private final CuratorFramework client;
 
 	private final ZooKeeper handle;
@@ -104,6 +107,7 @@ public final class SeparateSession implements AutoCloseable {
 		String address = coordination.client().getZookeeperClient().getCurrentConnectionString();
 		ZKClientConfig config = new ZKClientConfig();
 		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Integer.toString(maxResponseBytes));
+		config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Integer.toString(REQUEST_TIMEOUT_MILLIS));
 		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder()
 			.connectString(address.replaceFirst("/$", "") + chroot)
 			.sessionTimeoutMs(TIMEOUT_MILLIS)
@@ -163,7 +167,7 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	/**
-	 * Replaces the ACL of a znode, blocking until done.
+	 * Replaces the ACL of a znode, blocking for up to two minutes.
 	 * @param path the path of the znode
 	 * @param acl the new ACL
 	 * @throws KeeperException if ZooKeeper rejects the request or the connection is lost
