@@ -431,14 +431,6 @@ public final class Coordination implements AutoCloseable {
 		this.mirrors.remove(mirror);
 	}
 
-	/**
-	 * Returns whether no other watcher can be using the given path. This requires that
-	 * this instance owns the client, and that no open mirror has the path as its root.
-	 */
-	boolean hasNoOtherWatchOf(String root) {
-		return this.ownsClient && this.mirrors.stream().noneMatch((mirror) -> mirror.root().equals(root));
-	}
-
 	private void attach(SubtreeMirror mirror) {
 		ZooKeeper handle = currentHandle();
 		if (handle != null) {
@@ -447,9 +439,15 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	private void tick() {
-		this.connectionCheck.tick();
 		ZooKeeper handle = currentHandle();
-		this.loginCheck.check(handle);
+		try {
+			this.connectionCheck.tick();
+			this.loginCheck.check(handle);
+		}
+		catch (RuntimeException | Error ex) {
+			// These checks only warn, and must not end the ticks.
+			logger.debug("The connection could not be checked", ex);
+		}
 		this.mirrors.forEach((mirror) -> {
 			try {
 				attach(mirror);

@@ -188,9 +188,12 @@ public interface Mirror extends AutoCloseable {
 	Subscription observePublications(LongConsumer observer);
 
 	/**
-	 * Stops this mirror and removes its watch if that is currently possible. The last
-	 * snapshot remains readable. A notification in progress runs to completion, and no
-	 * further events are delivered. Further calls have no effect.
+	 * Stops this mirror. The last snapshot remains readable. A notification in progress
+	 * runs to completion, and no further events are delivered. Further calls have no
+	 * effect.
+	 * <p>
+	 * Other watches of the client are not affected. The server therefore keeps sending
+	 * the subtree's events until the connection ends, and the client drops them.
 	 */
 	@Override
 	void close();

@@ -223,8 +223,8 @@ final class OwnNodesWatch extends SubtreeWatch {
 	@Override
 	void remove() {
 		if (handle().getState().isConnected()) {
-			remove(connectionPath(), WatchKind.DATA);
-			this.watched.forEach((path) -> remove(path, WatchKind.PERSISTENT));
+			remove(connectionPath());
+			this.watched.forEach(this::remove);
 		}
 	}
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
@@ -11,9 +12,13 @@ import javax.security.auth.login.Configuration;
 
 import io.roster.coordination.handle.HandleFactory;
 import io.roster.ensemble.LocalEnsemble;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
 import org.apache.zookeeper.client.StaticHostProvider;
+import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.server.auth.DigestLoginModule;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -109,6 +114,50 @@ class JaasLoginTests {
 			assertThat(coordination.connectionProblem()).contains("JAAS", "'Client'", "-D" + SASL + "=false");
 			assertThat(coordination.sessionId()).isEmpty();
 		}
+	}
+
+	/** ZooKeeper's client takes this exception for a missing section. */
+	@Test
+	void aConfigurationThatRejectsTheSectionDoesNotPreventTheConnection() {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
+			failLookups(new IllegalArgumentException("No such section"));
+			try (Coordination coordination = connect(ensemble)) {
+				assertThat(coordination.ensurePath("/written")).succeedsWithin(BOUND);
+			}
+		}
+	}
+
+	@Test
+	void aFailingCheckOfTheLoginDoesNotStopTheHeartbeat() throws Exception {
+		ZKClientConfig withoutLogin = new ZKClientConfig();
+		withoutLogin.setProperty(SASL, "false");
+		AtomicLong now = new AtomicLong();
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				CuratorFramework client = CuratorFrameworkFactory.builder()
+					.connectString(ensemble.connectString())
+					.retryPolicy(new RetryOneTime(100))
+					.zkClientConfig(withoutLogin)
+					.build()) {
+			failLookups(new IllegalStateException("Not initialized"));
+			client.start();
+			try (Coordination coordination = Coordination.over(client,
+					new CoordinationOptions(now::get, Duration.ofMillis(100)))) {
+				Mirror mirror = Expect.loaded(coordination.mirror("/quiet", MirrorOptions.withData()));
+				for (int i = 0; i < 2; i++) {
+					now.addAndGet(Duration.ofMinutes(1).toNanos());
+					Expect.soon(() -> assertThat(mirror.stale()).isFalse());
+				}
+			}
+		}
+	}
+
+	private static void failLookups(RuntimeException failure) {
+		Configuration.setConfiguration(new Configuration() {
+			@Override
+			public AppConfigurationEntry[] getAppConfigurationEntry(String name) {
+				throw failure;
+			}
+		});
 	}
 
 	private static Coordination connect(LocalEnsemble ensemble) {

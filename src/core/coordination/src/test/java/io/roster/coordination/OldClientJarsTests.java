@@ -6,10 +6,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.spring.ZookeeperAccessAutoConfiguration;
 import io.roster.ensemble.LocalEnsemble;
+import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.Version;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -44,7 +47,7 @@ class OldClientJarsTests {
 	}
 
 	@Test
-	void matchingJarsFollowChangesWithoutReadingAgainAndClose() throws Exception {
+	void matchingJarsFollowChangesWithoutReadingAgainAndCloseOnlyTheirOwnWatch() throws Exception {
 		assertThat(run(MirrorProgram.class, 0, "zookeeper", "zookeeper-jute")).contains("Mirrored with 3.8.")
 			.doesNotContain("NoSuchMethodError");
 	}
@@ -102,6 +105,13 @@ class OldClientJarsTests {
 				coordination.client().delete().forPath("/old/a");
 				Expect.names(mirror);
 				assertThat(recorder.all(MirrorEvent.Synced.class)).hasSize(1);
+
+				List<String> paths = new CopyOnWriteArrayList<>();
+				Objects.requireNonNull(coordination.currentHandle())
+					.addWatch("/old", (event) -> paths.add(event.getPath()), AddWatchMode.PERSISTENT_RECURSIVE);
+				mirror.close();
+				coordination.client().create().forPath("/old/b");
+				Expect.soon(() -> assertThat(paths).containsExactly("/old/b"));
 			}
 			System.out.println("Mirrored with " + Version.getVersion());
 		}

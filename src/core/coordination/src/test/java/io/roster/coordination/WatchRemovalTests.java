@@ -2,6 +2,7 @@ package io.roster.coordination;
 
 import java.io.File;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
@@ -17,6 +18,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
 import org.apache.zookeeper.Watcher.Event.EventType;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.server.ZooKeeperServerMain;
@@ -43,7 +45,7 @@ class WatchRemovalTests {
 
 	@ParameterizedTest(name = "ZooKeeper 3.8: {0}")
 	@ValueSource(booleans = { true, false })
-	void closedMirrorsLeaveNoErrorAndNoWatchAndKeepOtherWatches(boolean old) throws Exception {
+	void closedMirrorsLeaveNoErrorAndNoWatcherAndKeepOtherWatches(boolean old) throws Exception {
 		Process server = startServer(old);
 		try {
 			await().atMost(BOUND).ignoreExceptions().until(() -> ask("srvr").contains("Mode: standalone"));
@@ -53,9 +55,12 @@ class WatchRemovalTests {
 			try (Coordination owner = Coordination.connect("127.0.0.1:" + this.port, Duration.ofSeconds(30))) {
 				assertThat(owner.awaitConnected(BOUND)).isTrue();
 				openMirrors(owner, "/owned").forEach(Mirror::close);
-				Expect.soon(() -> assertThat(ask("wchp")).isBlank());
+				assertThatTheClientHasNoWatcher(owner);
 				assertThatAWatchOfChildrenSurvives(owner);
-				assertThatAPersistentWatchSurvivesOnASharedClient(owner);
+				assertThatPersistentWatchesSurvive(owner, "/own-client");
+				try (Coordination guest = Coordination.over(owner.client())) {
+					assertThatPersistentWatchesSurvive(guest, "/shared-client");
+				}
 			}
 			Expect.soon(() -> assertThat(ask("wchp")).isBlank());
 			assertThat(Files.readString(log()).substring(startLength)).doesNotContain(" ERROR ");
@@ -91,15 +96,31 @@ class WatchRemovalTests {
 			.containsExactly(EventType.NodeChildrenChanged));
 	}
 
-	private void assertThatAPersistentWatchSurvivesOnASharedClient(Coordination owner) throws Exception {
-		List<WatchedEvent> events = new CopyOnWriteArrayList<>();
-		ZooKeeper handle = Objects.requireNonNull(owner.currentHandle());
-		try (Coordination guest = Coordination.over(owner.client())) {
-			openMirrors(guest, "/shared");
-			handle.addWatch("/shared/tree", events::add, AddWatchMode.PERSISTENT_RECURSIVE);
+	private void assertThatPersistentWatchesSurvive(Coordination coordination, String root) throws Exception {
+		List<Mirror> mirrors = openMirrors(coordination, root);
+		List<String> events = new CopyOnWriteArrayList<>();
+		Watcher watcher = (event) -> events.add(event.getType() + " " + event.getPath().substring(root.length()));
+		ZooKeeper handle = Objects.requireNonNull(coordination.currentHandle());
+		handle.addWatch(root + "/tree", watcher, AddWatchMode.PERSISTENT_RECURSIVE);
+		handle.addWatch(root + "/own/a", watcher, AddWatchMode.PERSISTENT);
+		handle.addWatch(root + "/parts", watcher, AddWatchMode.PERSISTENT);
+		handle.addWatch(root + "/parts/a", watcher, AddWatchMode.PERSISTENT_RECURSIVE);
+		mirrors.forEach(Mirror::close);
+		coordination.client().create().forPath(root + "/tree");
+		for (String path : List.of("/own/a", "/parts", "/parts/a")) {
+			coordination.client().setData().forPath(root + path);
 		}
-		owner.client().create().forPath("/shared/tree");
-		Expect.soon(() -> assertThat(events).extracting(WatchedEvent::getType).containsExactly(EventType.NodeCreated));
+		Expect.soon(() -> assertThat(events).containsExactly("NodeCreated /tree", "NodeDataChanged /own/a",
+				"NodeDataChanged /parts", "NodeDataChanged /parts/a"));
+	}
+
+	private void assertThatTheClientHasNoWatcher(Coordination coordination) throws Exception {
+		ZooKeeper handle = Objects.requireNonNull(coordination.currentHandle());
+		for (String name : List.of("getExistWatches", "getPersistentWatches", "getPersistentRecursiveWatches")) {
+			Method getter = ZooKeeper.class.getDeclaredMethod(name);
+			getter.setAccessible(true);
+			Expect.soon(() -> assertThat((List<?>) getter.invoke(handle)).isEmpty());
+		}
 	}
 
 	private Process startServer(boolean old) throws IOException {

@@ -97,7 +97,6 @@ class ArchitectureTests {
 			entry("config.spring.beans.CopiedProperties", "copies a user's field that has no getter"),
 			entry("config.spring.beans.Injections", "finds the placeholders in the annotations of a user's bean"),
 			entry("config.spring.beans.Rebinder", "finds out whether a user's bean holds threads or connections"),
-			entry("coordination.WatchKind", "a handle lists its watches only to subclasses"),
 			entry("discovery.spring.loadbalancer.redirect.ClientPair",
 					"repeats a user's calls of setters on a second client"),
 			entry("discovery.spring.loadbalancer.feign.FailoverFeignClient", "reads transformers that have no getter"),

@@ -78,7 +78,7 @@ public final class JaasLogin {
 				.getAppConfigurationEntry(section(config));
 			return (entries != null) ? List.of(entries) : List.of();
 		}
-		catch (SecurityException ex) {
+		catch (SecurityException | IllegalArgumentException ex) {
 			// The JAAS configuration cannot be read. ZooKeeper's client reports this.
 			return List.of();
 		}
