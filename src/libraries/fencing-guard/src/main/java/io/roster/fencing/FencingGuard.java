@@ -238,7 +238,7 @@ public final class FencingGuard {
 			if (isMySql && MySqlDialect.isKeyedByResource(statement, this.row.table())) {
 				// A writer locks its row, and then waits for the floor. Waiting for that
 				// row would be a deadlock.
-				return statement.executeUpdate(MySqlDialect.deleteUnlockedRows(this.row.table(), token));
+				return MySqlDialect.deleteUnlockedRows(statement, this.row.table(), token);
 			}
 			return statement.executeUpdate("delete from " + this.row.table() + " where last_token < " + token);
 		}

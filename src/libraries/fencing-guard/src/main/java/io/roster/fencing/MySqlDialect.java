@@ -1,22 +1,18 @@
 package io.roster.fencing;
 
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Statement;
 
-/**
- * The statements and errors that are specific to MySQL and MariaDB. A server runs the SQL
- * in a comment such as {@code /*M!100600} only if it has at least that version.
- */
+/** The statements and errors that are specific to MySQL and MariaDB. */
 final class MySqlDialect {
 
 	static final String SHARE_LOCK = " lock in share mode";
 
-	private static final String SKIP_LOCKED = " for update /*!80001 skip locked */ /*M!100600 skip locked */";
+	private static final int SYNTAX_ERROR = 1064;
 
 	/** MariaDB's {@code ER_CHECKREAD}, which has only the general SQLSTATE HY000. */
 	private static final int RECORD_CHANGED = 1020;
@@ -65,17 +61,45 @@ final class MySqlDialect {
 
 	/**
 	 * Returns the prefix with which a locking read accepts a row that is newer than the
-	 * snapshot. The prefix affects only its own statement.
+	 * snapshot. The prefix affects only its own statement, and only MariaDB from the
+	 * version in the comment on.
 	 */
 	static String ignoringSnapshot(Connection connection) throws SQLException {
-		DatabaseMetaData server = connection.getMetaData();
+		// MySQL's driver reports MariaDB 10.11 as "5.5.5-10.11", with the major version
+		// 5.
+		String version = connection.getMetaData().getDatabaseProductVersion().replace("5.5.5-", "");
 		// Each long-term series of MariaDB got the variable in a patch release.
-		String since = switch (server.getDatabaseMajorVersion() + "." + server.getDatabaseMinorVersion()) {
-			case "10.6" -> "100618";
-			case "10.11" -> "101108";
-			default -> "110402";
-		};
+		String since = "110402";
+		if (version.startsWith("10.6.")) {
+			since = "100618";
+		}
+		else if (version.startsWith("10.11.")) {
+			since = "101108";
+		}
 		return "/*M!" + since + " set statement innodb_snapshot_isolation = off for */ ";
+	}
+
+	/**
+	 * Deletes the rows with lower tokens, and waits for no row. The limit makes the
+	 * server run the inner query on its own. The join order and the index keep the outer
+	 * query from scanning the rows that the inner one has skipped.
+	 */
+	static int deleteUnlockedRows(Statement statement, String table, long token) throws SQLException {
+		String oldRows = " from " + table + " where last_token < " + token;
+		try {
+			return statement.executeUpdate("delete " + table + " from (select resource" + oldRows + " limit "
+					+ Long.MAX_VALUE + " for update skip locked) unlocked straight_join " + table
+					+ " force index (primary) on " + table + ".resource = unlocked.resource");
+		}
+		catch (SQLException ex) {
+			if (ex.getErrorCode() != SYNTAX_ERROR) {
+				throw ex;
+			}
+			// The server is older than MySQL 8.0 or MariaDB 10.6. Druid's firewall would
+			// reject a
+			// comment that hides "skip locked" from it.
+			return statement.executeUpdate("delete" + oldRows);
+		}
 	}
 
 	static boolean isKeyedByResource(Statement statement, String table) throws SQLException {
@@ -83,18 +107,6 @@ final class MySqlDialect {
 				+ " where key_name = 'PRIMARY' and seq_in_index = 1 and column_name = 'resource'")) {
 			return key.next();
 		}
-	}
-
-	/**
-	 * Returns a statement that deletes the rows with lower tokens, and waits for no row.
-	 * The limit makes the server run the inner query on its own. The join order and the
-	 * index keep the outer query from scanning the rows that the inner one has skipped.
-	 */
-	static String deleteUnlockedRows(String table, long token) {
-		String unlocked = "select resource from " + table + " where last_token < " + token + " limit " + Long.MAX_VALUE
-				+ SKIP_LOCKED;
-		return "delete " + table + " from (" + unlocked + ") unlocked straight_join " + table
-				+ " force index (primary) on " + table + ".resource = unlocked.resource";
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.roster.databasetests;
 
 import java.sql.Connection;
+import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 
+import com.alibaba.druid.pool.DruidDataSource;
 import io.roster.fencing.FencingGuard;
 import io.roster.fencing.StaleTokenException;
 import org.assertj.core.api.ThrowingConsumer;
@@ -37,14 +39,14 @@ final class Cleanups {
 
 	private final List<Connection> connections = new ArrayList<>();
 
-	private final Database database;
+	private final String url;
 
 	private final boolean isMySql;
 
 	private final boolean snapshotIsolation;
 
-	Cleanups(Database database, Database.Product product, boolean snapshotIsolation) {
-		this.database = database;
+	Cleanups(String url, Database.Product product, boolean snapshotIsolation) {
+		this.url = url;
 		this.isMySql = product != Database.Product.POSTGRESQL;
 		this.snapshotIsolation = snapshotIsolation;
 	}
@@ -61,6 +63,7 @@ final class Cleanups {
 		if (this.isMySql) {
 			onNewTable(true, this::writersThatArriveWhileACleanupWaitsSucceed);
 			onNewTable(true, this::aCleanupYieldsToAWriterThatChecksAfterOtherWrites);
+			onNewTable(true, this::aCleanupPassesAFirewallForSql);
 			onNewTable(true, this::aTableWithAnotherPrimaryKeyIsCleaned);
 		}
 	}
@@ -163,6 +166,20 @@ final class Cleanups {
 			.isInstanceOfSatisfying(SQLException.class, (ex) -> assertThat(ex.getSQLState()).isEqualTo("40001"));
 	}
 
+	private void aCleanupPassesAFirewallForSql(Connection writer) throws SQLException {
+		this.guard.requireCurrentSnapshot(writer, "old-1");
+		try (DruidDataSource pool = new DruidDataSource()) {
+			pool.setUrl(this.url);
+			pool.setFilters("wall");
+			pool.setDefaultAutoCommit(false);
+			try (Connection cleaner = pool.getConnection()) {
+				assertThat(this.guard.removeBelow(cleaner, FLOOR)).isEqualTo(2);
+				this.guard.check(cleaner, "current", FRESH);
+				cleaner.commit();
+			}
+		}
+	}
+
 	private void aTableWithAnotherPrimaryKeyIsCleaned(Connection cleaner) throws SQLException {
 		execute(cleaner, "alter table " + TABLE + " drop primary key, add unique (resource)");
 		assertThat(this.guard.removeBelow(cleaner, FLOOR)).isEqualTo(3);
@@ -189,8 +206,9 @@ final class Cleanups {
 	}
 
 	private Connection connect() throws SQLException {
-		Connection connection = this.database.connect();
+		Connection connection = DriverManager.getConnection(this.url);
 		this.connections.add(connection);
+		connection.setAutoCommit(false);
 		if (this.snapshotIsolation) {
 			execute(connection, "set innodb_snapshot_isolation = on");
 		}

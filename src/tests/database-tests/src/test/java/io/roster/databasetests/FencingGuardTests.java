@@ -45,10 +45,11 @@ class FencingGuardTests {
 			anOldSnapshotHidesNoToken(database);
 			aStaleHolderDoesNotMakeARemovedRowAgain(database);
 			if (product != Database.Product.H2) {
-				new Cleanups(database, product, false).checkAll();
+				new Cleanups(database.url(), product, false).checkAll();
 			}
 			if (product == Database.Product.MARIADB) {
-				new Cleanups(database, product, true).checkAll();
+				new Cleanups(database.url(), product, true).checkAll();
+				new Cleanups(database.url().replace("jdbc:mariadb:", "jdbc:mysql:"), product, true).checkAll();
 				aConflictWithTheSnapshotIsASerializationFailure(database);
 			}
 		}
