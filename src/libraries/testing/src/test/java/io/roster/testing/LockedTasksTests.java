@@ -217,7 +217,8 @@ class LockedTasksTests {
 	void aKeepAtLeastThatTheLockServiceRejectsIsLoggedAtTheStart(CapturedOutput output) throws InterruptedException {
 		assertThat(LeaseLimit.findViolation(this.locks, Duration.ofHours(24))).isEmpty();
 		start(KeptForDays.class);
-		assertThat(output).contains("KeptForDays.work cannot work: keepAtLeast is too long");
+		await().atMost(Duration.ofSeconds(30))
+			.untilAsserted(() -> assertThat(output).contains("KeptForDays.work cannot work: keepAtLeast is too long"));
 	}
 
 	@Test
@@ -236,7 +237,8 @@ class LockedTasksTests {
 	void aLongKeepAtLeastOnlyWarnsDuringAnOutage(CapturedOutput output) {
 		this.network.cut();
 		start(KeptForDays.class);
-		assertThat(output).contains("KeptForDays.work is above 24 h");
+		await().atMost(Duration.ofSeconds(30))
+			.untilAsserted(() -> assertThat(output).contains("KeptForDays.work is above 24 h"));
 	}
 
 	@Test

@@ -1,12 +1,19 @@
 package io.roster.databasetests;
 
 import java.lang.reflect.Method;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
+
+import javax.sql.DataSource;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -16,12 +23,14 @@ import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.spring.WithLock;
 import io.roster.locks.spring.WithLockAutoConfiguration;
+import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -29,12 +38,15 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.resilience.retry.MethodRetryPredicate;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.test.context.support.TestPropertySourceUtils;
+import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -125,6 +137,35 @@ class ReturnedFuturesTests {
 					"Payments.mono returns a Callable");
 	}
 
+	@Test
+	void aNestedCallThatWaitsForItsTurnNeedsNoThreadOfTheCommonPool() {
+		CompletableFuture<String> earlierWork = new CompletableFuture<>();
+		CompletableFuture<String> threadName = payments.enclosing(() -> {
+			CompletableFuture<String> earlier = payments.enclosing(() -> earlierWork);
+			CompletableFuture<String> later = payments.threadName().toFuture();
+			earlierWork.complete("done");
+			return earlier.thenCompose((done) -> later);
+		});
+		assertThat(threadName).succeedsWithin(BOUND).asString().startsWith("roster-locks-");
+	}
+
+	@Test
+	void aCallSucceedsIfTheIsolationLevelCannotBeReadForAWarning() throws SQLException {
+		try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:")) {
+			ProxyFactory limitedDriver = new ProxyFactory(Connection.class, (MethodInterceptor) (call) -> {
+				if (call.getMethod().getName().equals("getTransactionIsolation")) {
+					throw new SQLFeatureNotSupportedException();
+				}
+				return call.proceed();
+			});
+			limitedDriver.setTarget(connection);
+			DataSource database = new SingleConnectionDataSource((Connection) limitedDriver.getProxy(), true);
+			TransactionTemplate transaction = new TransactionTemplate(new DataSourceTransactionManager(database));
+			Object result = transaction.execute((status) -> payments.plain("paid"));
+			assertThat(result).isEqualTo("paid");
+		}
+	}
+
 	@EnableAutoConfiguration
 	@EnableAsync
 	@EnableResilientMethods
@@ -168,6 +209,16 @@ class ReturnedFuturesTests {
 		@WithLock(value = "invoice", maxWait = "0")
 		public CompletableFuture<String> withoutRetries() {
 			return CompletableFuture.completedFuture("paid");
+		}
+
+		@WithLock("receipt")
+		public CompletableFuture<String> enclosing(Supplier<CompletableFuture<String>> work) {
+			return work.get();
+		}
+
+		@WithLock("receipt")
+		public Mono<String> threadName() {
+			return Mono.just(Thread.currentThread().getName());
 		}
 
 		@WithLock("receipt")

@@ -1,5 +1,6 @@
 package io.roster.locks.spring;
 
+import io.roster.locks.spring.withlock.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +24,10 @@ record OtherLockStoreWarning(Class<?> contract, Class<?> rosterType,
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		Warnings.check(this::checkBeans);
+	}
+
+	private void checkBeans() {
 		for (String name : this.beans.getBeanNamesForType(this.contract, true, false)) {
 			if (!this.beans.containsBeanDefinition(name) || this.beans.isTypeMatch(name, this.rosterType)) {
 				continue;

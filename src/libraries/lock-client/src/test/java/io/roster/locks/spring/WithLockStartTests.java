@@ -1,11 +1,17 @@
 package io.roster.locks.spring;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import io.roster.locks.Mode;
+import io.roster.locks.client.LockClient;
 import jakarta.annotation.PostConstruct;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -63,6 +69,24 @@ class WithLockStartTests {
 	@Test
 	void aLongKeepAtLeastStartsIfTheLimitIsUnknown() {
 		this.runner.withBean(KeptForDays.class).run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@Test
+	void theCheckOfALongKeepAtLeastDoesNotHoldUpTheStart() throws IOException {
+		CompletableFuture<Thread> checkingThread = new CompletableFuture<>();
+		try (ServerSocket silent = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			LockClient client = LockClient.builder()
+				.url(URI.create("http://127.0.0.1:" + silent.getLocalPort()))
+				.bearerToken(() -> {
+					checkingThread.complete(Thread.currentThread());
+					return "token";
+				})
+				.build();
+			this.runner.withBean(LockClient.class, () -> client)
+				.withBean(KeptForDays.class)
+				.run((context) -> assertThat(checkingThread).succeedsWithin(Duration.ofSeconds(30))
+					.isNotSameAs(Thread.currentThread()));
+		}
 	}
 
 	@Test

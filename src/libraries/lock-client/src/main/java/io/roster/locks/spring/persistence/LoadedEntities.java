@@ -89,7 +89,7 @@ public final class LoadedEntities {
 		try {
 			HibernateSpi.use(() -> entities.checkArguments(invocation));
 			Object result = invocation.proceed();
-			HibernateSpi.use(entities::warnOnce);
+			entities.warnOnce();
 			return result;
 		}
 		finally {
@@ -165,12 +165,20 @@ public final class LoadedEntities {
 		if (this.checksBySession.isEmpty() || WARNED_METHODS.contains(this.method)) {
 			return;
 		}
-		for (SessionCheck check : this.checksBySession.values()) {
-			String problem = check.findProblem();
-			if (problem != null && WARNED_METHODS.add(this.method)) {
-				log.warn("{} may have used an entity that is older than its lock: {}. Do not load the entity before "
-						+ "the lock, or call EntityManager.refresh in the method", this.method, problem);
+		try {
+			for (SessionCheck check : this.checksBySession.values()) {
+				String problem = check.findProblem();
+				if (problem != null && WARNED_METHODS.add(this.method)) {
+					log.warn(
+							"{} may have used an entity that is older than its lock: {}. Do not load the entity before "
+									+ "the lock, or call EntityManager.refresh in the method",
+							this.method, problem);
+				}
 			}
+		}
+		catch (RuntimeException | LinkageError | StackOverflowError ex) {
+			// The method has succeeded, and a warning must not change that.
+			log.debug("The search for outdated entities of {} was skipped", this.method, ex);
 		}
 	}
 

@@ -66,7 +66,7 @@ final class JdbcFence {
 			if (connection.getAutoCommit()) {
 				return false;
 			}
-			RoutingWarning.logOnceIfRoutedLazily(database, method);
+			Warnings.check(() -> RoutingWarning.logOnceIfRoutedLazily(database, method));
 			if (beganBeforeGrant) {
 				GUARD.requireCurrentSnapshot(connection, lock);
 			}

@@ -1,10 +1,10 @@
 package io.roster.locks.spring.withlock;
 
 import java.time.Duration;
-import java.util.Optional;
 
 import io.roster.locks.client.LeaseLimit;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -25,31 +25,29 @@ final class KeepAtLeastCheck {
 
 	/**
 	 * Logs an error if the lock service rejects the method's {@code keepAtLeast} value.
-	 * Calls the lock service only if the value exceeds the default limit of 24 hours.
+	 * Calls the lock service in the background, and only if the value exceeds the default
+	 * limit of 24 hours.
 	 */
-	static void check(LockedMethod method, BeanFactory beans) {
-		if (method.keepAtLeast().compareTo(DEFAULT_MAX_TTL) <= 0) {
-			return;
-		}
-		Optional<String> violation = findViolation(method, beans);
-		if (violation.isPresent()) {
-			log.error("@WithLock on {} cannot work: keepAtLeast is too long ({}). "
-					+ "Shorten it, or raise roster.locks.max-ttl in the lock service", method, violation.get());
+	static void start(LockedMethod method, BeanFactory beans) {
+		if (method.keepAtLeast().compareTo(DEFAULT_MAX_TTL) > 0) {
+			LockClient client = beans.getBean(LockClient.class);
+			Workers.POOL.execute(() -> Warnings.check(() -> check(method, client)));
 		}
 	}
 
-	private static Optional<String> findViolation(LockedMethod method, BeanFactory beans) {
+	private static void check(LockedMethod method, LockClient client) throws InterruptedException {
 		try {
-			return LeaseLimit.findViolation(beans.getBean(LockClient.class), method.keepAtLeast());
+			LeaseLimit.findViolation(client, method.keepAtLeast())
+				.ifPresent(
+						(violation) -> log.error(
+								"@WithLock on {} cannot work: keepAtLeast is too long ({}). "
+										+ "Shorten it, or raise roster.locks.max-ttl in the lock service",
+								method, violation));
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-		}
-		catch (RuntimeException ex) {
+		catch (LockException ex) {
 			log.warn("The keepAtLeast of {} is above 24 h, so its calls fail unless roster.locks.max-ttl is raised "
 					+ "in the lock service. This could not be checked: {}", method, ex.getMessage());
 		}
-		return Optional.empty();
 	}
 
 }

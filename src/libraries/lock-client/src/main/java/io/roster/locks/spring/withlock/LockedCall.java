@@ -312,7 +312,7 @@ public final class LockedCall {
 		// Continue on another thread, or all calls of a long queue would run on one
 		// stack.
 		return turn.orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS)
-			.handleAsync((result, timeout) -> timeout == null);
+			.handleAsync((result, timeout) -> timeout == null, Workers.POOL);
 	}
 
 	/**

@@ -2,11 +2,8 @@ package io.roster.locks.spring.withlock;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
-import java.util.HashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -30,6 +27,9 @@ import org.springframework.util.ClassUtils;
 final class ReturnedWork {
 
 	private static final Logger log = LoggerFactory.getLogger(ReturnedWork.class);
+
+	/** Ends the search in a recursive type, such as {@code Enum<E extends Enum<E>>}. */
+	private static final int MAX_DEPTH = 6;
 
 	private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
 
@@ -59,66 +59,52 @@ final class ReturnedWork {
 
 	private final Method method;
 
-	private final @Nullable Class<?> declaredWork;
-
 	private final boolean isIntended;
 
-	private final AtomicBoolean hasWarnedOfResult = new AtomicBoolean();
+	private final AtomicBoolean hasReturnedWork = new AtomicBoolean();
 
 	/**
-	 * Inspects the declared return type of a method.
+	 * Creates the checks of a method.
 	 * @param isIntended whether the annotation accepts that work runs without the lock
 	 */
 	ReturnedWork(Method method, boolean isIntended) {
 		this.method = method;
-		this.declaredWork = findDeclaredWork(method);
 		this.isIntended = isIntended;
 	}
 
-	private static @Nullable Class<?> findDeclaredWork(Method method) {
-		try {
-			ResolvableType result = ResolvableType.forMethodParameter(new MethodParameter(method, -1));
-			if (lockLastsFor(result.toClass(), method)) {
-				return findInTypeArguments(result, new HashSet<>());
-			}
-			return findInType(result, new HashSet<>());
+	private @Nullable Class<?> findDeclaredWork() {
+		ResolvableType result = ResolvableType.forMethodParameter(new MethodParameter(this.method, -1));
+		if (lockLastsFor(result.toClass(), this.method)) {
+			return findInTypeArguments(result, 0);
 		}
-		catch (TypeNotPresentException | NoClassDefFoundError ex) {
-			// A type argument can name a class of an optional library.
-			log.debug("The return type of {} cannot be inspected", method, ex);
-			return null;
-		}
+		return findInType(result, 0);
 	}
 
 	private static boolean lockLastsFor(Class<?> result, Method method) {
 		if (KotlinDetector.isSuspendingFunction(method)) {
 			return result.getName().equals(KOTLIN_FLOW);
 		}
-		// A plain Future is only allowed with @Async, where it is already complete.
-		boolean isFuture = result == CompletableFuture.class || result == CompletionStage.class
-				|| result == Future.class;
+		// Other futures than CompletableFuture need @Async, and are usually complete.
+		boolean isFuture = Future.class.isAssignableFrom(result) || result == CompletionStage.class;
 		return isFuture || LockedMethod.isReactive(method);
 	}
 
-	/**
-	 * The visited types end the search in a type such as {@code Enum<E extends Enum<E>>}.
-	 */
-	private static @Nullable Class<?> findInType(ResolvableType type, Set<String> visited) {
-		if (!visited.add(type.toString()) || type.toClass() == Class.class) {
+	private static @Nullable Class<?> findInType(ResolvableType type, int depth) {
+		if (depth > MAX_DEPTH || type.toClass() == Class.class) {
 			return null;
 		}
 		if (type.isArray()) {
-			return findInType(type.getComponentType(), visited);
+			return findInType(type.getComponentType(), depth + 1);
 		}
 		if (CARRIES_WORK.get(type.toClass())) {
 			return type.toClass();
 		}
-		return findInTypeArguments(type, visited);
+		return findInTypeArguments(type, depth);
 	}
 
-	private static @Nullable Class<?> findInTypeArguments(ResolvableType type, Set<String> visited) {
+	private static @Nullable Class<?> findInTypeArguments(ResolvableType type, int depth) {
 		for (ResolvableType argument : type.getGenerics()) {
-			Class<?> work = findInType(argument, visited);
+			Class<?> work = findInType(argument, depth + 1);
 			if (work != null) {
 				return work;
 			}
@@ -154,9 +140,12 @@ final class ReturnedWork {
 	 * Warns if the declared return type carries work. Called once, at the start.
 	 */
 	void checkDeclaration() {
-		if (this.declaredWork != null && !this.isIntended) {
-			warn(this.declaredWork.getSimpleName());
-		}
+		Warnings.check(() -> {
+			Class<?> work = findDeclaredWork();
+			if (work != null && !this.isIntended) {
+				warn(work.getSimpleName());
+			}
+		});
 	}
 
 	/**
@@ -164,13 +153,22 @@ final class ReturnedWork {
 	 * @param result the return value, or a value of the returned future or publisher
 	 */
 	void checkResult(@Nullable Object result) {
-		if (this.declaredWork != null || this.isIntended) {
-			return;
+		Warnings.check(() -> {
+			Object content = unwrap(result);
+			if (this.isIntended || content == null || !hasWorkLeft(content)) {
+				return;
+			}
+			if (!this.hasReturnedWork.getAndSet(true) && findDeclaredWork() == null) {
+				warn(nameOf(content.getClass()));
+			}
+		});
+	}
+
+	private static boolean hasWorkLeft(Object content) {
+		if (content instanceof Future<?> future) {
+			return !future.isDone();
 		}
-		Object content = unwrap(result);
-		if (content != null && CARRIES_WORK.get(content.getClass()) && !this.hasWarnedOfResult.getAndSet(true)) {
-			warn(nameOf(content.getClass()));
-		}
+		return CARRIES_WORK.get(content.getClass());
 	}
 
 	private static @Nullable Object unwrap(@Nullable Object result) {
@@ -184,9 +182,9 @@ final class ReturnedWork {
 	}
 
 	private static String nameOf(Class<?> type) {
-		List<Class<?>> interfaces = List.of(type.getInterfaces());
-		if (ClassUtils.isLambdaClass(type) && !interfaces.isEmpty()) {
-			return interfaces.get(0).getSimpleName();
+		Class<?>[] interfaces = type.getInterfaces();
+		if (ClassUtils.isLambdaClass(type) && interfaces.length > 0) {
+			return interfaces[0].getSimpleName();
 		}
 		return ClassUtils.getShortName(type);
 	}

@@ -35,31 +35,24 @@ final class UnfencedSnapshots {
 	 * @param failOnSnapshot {@code true} to fail if the transaction may already have a
 	 * snapshot, without checking its isolation level, or {@code false} to warn, once per
 	 * method, if the isolation level is {@code REPEATABLE_READ} or higher
-	 * @throws IllegalStateException if the transaction is rejected or a connection cannot
-	 * be checked
+	 * @throws IllegalStateException if the transaction is rejected
 	 */
 	static void check(List<Object> resources, boolean failOnSnapshot, LockedMethod method) {
-		try {
-			for (Object resource : resources) {
-				if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
-					if (failOnSnapshot) {
-						requireNoSnapshot(holder.getConnection());
-					}
-					else if (holder.getConnection()
-						.getTransactionIsolation() >= Connection.TRANSACTION_REPEATABLE_READ) {
-						warnOnce(method);
-					}
+		for (Object resource : resources) {
+			if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
+				if (failOnSnapshot) {
+					requireNoSnapshot(holder.getConnection(), method);
+				}
+				else if (!WARNED_METHODS.containsKey(method)) {
+					Warnings.check(() -> warnOfSnapshot(holder.getConnection(), method));
 				}
 			}
 		}
-		catch (SQLException ex) {
-			throw new IllegalStateException(method + PROBLEM, ex);
-		}
 	}
 
-	private static void warnOnce(LockedMethod method) {
-		boolean isFirstWarning = WARNED_METHODS.put(method, true) == null;
-		if (isFirstWarning) {
+	private static void warnOfSnapshot(Connection connection, LockedMethod method) throws SQLException {
+		boolean hasSnapshots = connection.getTransactionIsolation() >= Connection.TRANSACTION_REPEATABLE_READ;
+		if (hasSnapshots && WARNED_METHODS.put(method, true) == null) {
 			log.warn("{}{}", method, PROBLEM);
 		}
 	}
@@ -68,7 +61,7 @@ final class UnfencedSnapshots {
 	 * Executes a statement that changes nothing and is allowed only before the
 	 * transaction's first query.
 	 */
-	private static void requireNoSnapshot(Connection connection) throws SQLException {
+	private static void requireNoSnapshot(Connection connection, LockedMethod method) {
 		try (Statement statement = connection.createStatement()) {
 			String probe = switch (connection.getMetaData().getDatabaseProductName()) {
 				case "PostgreSQL" -> "set transaction not deferrable";
@@ -76,6 +69,9 @@ final class UnfencedSnapshots {
 				default -> throw new SQLException("the database does not show whether the transaction has read");
 			};
 			statement.execute(probe);
+		}
+		catch (SQLException ex) {
+			throw new IllegalStateException(method + PROBLEM, ex);
 		}
 	}
 

@@ -93,7 +93,7 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			.flatMap(List::stream)
 			.max(Comparator.comparing(LockedMethod::keepAtLeast));
 		if (longestKept.isPresent()) {
-			KeepAtLeastCheck.check(longestKept.get(), this.annotation.beans());
+			Warnings.check(() -> KeepAtLeastCheck.start(longestKept.get(), this.annotation.beans()));
 		}
 	}
 

@@ -2,6 +2,7 @@ package io.roster.locks.spring.withlock;
 
 import java.lang.reflect.Method;
 import java.security.Principal;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -33,6 +35,7 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.core.io.InputStreamSource;
 import org.springframework.data.domain.Page;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.async.DeferredResult;
@@ -63,7 +66,7 @@ class ReturnedWorkTests {
 	@CsvSource({ "entityOfFlux, Flux", "monoOfEntityOfFlux, Flux", "callable, Callable", "task, Export",
 			"deferred, DeferredResult", "webTask, WebAsyncTask", "runnable, Runnable", "function, Function",
 			"futures, CompletableFuture", "futureOfStream, Stream", "array, Runnable", "wildcard, Mono", "job, Job",
-			"step, Step" })
+			"step, Step", "bounded, Runnable" })
 	void aDeclaredTypeWithWorkGetsOneWarning(String name, String workType) {
 		ReturnedWork work = new ReturnedWork(method(name), false);
 		work.checkDeclaration();
@@ -73,7 +76,8 @@ class ReturnedWorkTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "nothing", "text", "entity", "mono", "flux", "future", "stage", "asyncFuture", "lists",
-			"constant", "comparable", "projection", "type", "anything", "comparator", "download", "page" })
+			"constant", "comparable", "projection", "type", "anything", "comparator", "download", "page", "best",
+			"nested", "asyncTask" })
 	void otherTypesGetNoWarning(String name) {
 		new ReturnedWork(method(name), false).checkDeclaration();
 		assertThat(warnings()).isEmpty();
@@ -91,6 +95,28 @@ class ReturnedWorkTests {
 		work.checkResult(ResponseEntity.ok(export));
 		work.checkResult(export);
 		assertThat(warnings()).singleElement().asString().contains("Results.anything returns a Callable,");
+	}
+
+	@Test
+	void aFutureIsWorkOnlyUntilItIsDone() {
+		ReturnedWork work = new ReturnedWork(method("asyncFuture"), false);
+		FutureTask<String> finished = new FutureTask<>(() -> "text");
+		finished.run();
+		work.checkResult(finished);
+		assertThat(warnings()).isEmpty();
+		work.checkResult(new FutureTask<>(() -> "text"));
+		assertThat(warnings()).singleElement().asString().contains("Results.asyncFuture returns a FutureTask,");
+	}
+
+	@Test
+	void aResultThatCannotBeInspectedIsSkipped() {
+		new ReturnedWork(method("anything"), false).checkResult(new ResponseEntity<String>(HttpStatus.OK) {
+			@Override
+			public String getBody() {
+				throw new IllegalStateException("the body was already consumed");
+			}
+		});
+		assertThat(warnings()).isEmpty();
 	}
 
 	@Test
@@ -170,6 +196,14 @@ class ReturnedWorkTests {
 
 		<T extends Comparable<T>> List<T> comparable();
 
+		<T extends Comparable<? super T>> T best();
+
+		<T extends Map<? super T, ? extends List<T[]>>> T nested();
+
+		<T extends Comparable<? super T>> Map<T, Runnable> bounded();
+
+		FutureTask<String> asyncTask();
+
 		Projection projection();
 
 		Class<? extends Runnable> type();
@@ -214,6 +248,11 @@ class ReturnedWorkTests {
 		@Override
 		Callable<String> export() {
 			return () -> "text";
+		}
+
+		@WithLock("offers")
+		<T extends Comparable<? super T>> T best(List<T> offers) {
+			return Collections.max(offers);
 		}
 
 		@WithLock(value = "events", returnsUnlockedWork = true)
