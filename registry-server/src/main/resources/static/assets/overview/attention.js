@@ -71,8 +71,8 @@ addMessages({
     'attention.source': '{service} from {url}',
     'attention.source.all': 'all services from {url}',
     'attention.unreachable': 'The replica {replica} cannot reach {instances} ' +
-      '{instances|instance|instances} with a health check, such as {example}. Another replica ' +
-      'has taken over. Check the routes, the firewall and the DNS of {replica}.',
+      '{instances|instance|instances} with a health check, such as {example}, although another ' +
+      'replica can. Check the routes, the firewall and the DNS of {replica}.',
     'attention.limit.total': '{used} of {max} {resource} are in use ({percent}%).',
     'attention.limit.share': 'The principal {principal} uses {used} of {max} {resource} ' +
       '({percent}%).',
@@ -132,7 +132,7 @@ addMessages({
     'attention.source': '{url} 的 {service}',
     'attention.source.all': '{url} 的所有服务',
     'attention.unreachable': '副本 {replica} 的健康检查无法连接 {instances} 个实例（如 {example}），' +
-      '已由其他副本接管。请检查 {replica} 的路由、防火墙和 DNS。',
+      '而其他副本可以连接。请检查 {replica} 的路由、防火墙和 DNS。',
     'attention.limit.total': '{resource}已达上限的 {percent}%（{used}/{max}）。',
     'attention.limit.share': '账号 {principal} 占用的{resource}已达其配额的 {percent}%（{used}/{max}）。',
     'attention.limit.effect': '达到上限后，新的请求将失败。',

@@ -13,13 +13,13 @@ import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instances.check.CheckingReplicas;
 import io.roster.registry.instances.registration.ClientRegistration;
 import io.roster.registry.instances.registration.HealthCheck;
 import io.roster.registry.instances.registration.ImportedInstances;
 import io.roster.registry.instances.registration.RegistrationKey;
 import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.Registrations;
+import io.roster.registry.instances.replicas.ReplicaMembership;
 import lombok.extern.slf4j.Slf4j;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -98,7 +98,7 @@ class ConsulPeerSync implements AutoCloseable {
 
 	private final ConsulProperties properties;
 
-	private final CheckingReplicas replicas;
+	private final ReplicaMembership replicas;
 
 	private final Map<String, JsonNode> exported = new HashMap<>();
 
@@ -125,7 +125,7 @@ class ConsulPeerSync implements AutoCloseable {
 	private int roundsNotResponsible = HANDOVER_ROUNDS;
 
 	ConsulPeerSync(Directory directory, ConsulViews views, ConsulClients clients, Registrations registrations,
-			CheckingReplicas replicas, ConsulProperties properties) {
+			ReplicaMembership replicas, ConsulProperties properties) {
 		this.directory = directory;
 		this.views = views;
 		this.clients = clients;

@@ -5,6 +5,7 @@ import java.util.List;
 import io.roster.http.access.AccessMode;
 import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.instances.registration.Registrations;
+import io.roster.registry.instances.replicas.ReplicaMembership;
 
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -29,7 +30,7 @@ class CheckConfiguration {
 	 * {@code roster.checks.allow-loopback} is set.
 	 */
 	@Bean(destroyMethod = "close")
-	CheckRounds checkRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas,
+	CheckRounds checkRounds(ClientStates states, Registrations registrations, ReplicaMembership replicas,
 			AccessMode access, CheckProperties properties, Environment environment) {
 		// Without credentials, only programs on this machine can register instances.
 		ProbeAddresses addresses = new ProbeAddresses(access.isOpen() || properties.allowLoopback(),

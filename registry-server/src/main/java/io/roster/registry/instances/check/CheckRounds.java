@@ -11,7 +11,6 @@ import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
@@ -21,6 +20,8 @@ import io.roster.registry.instances.registration.ClientStates.ClientState;
 import io.roster.registry.instances.registration.HealthCheck;
 import io.roster.registry.instances.registration.Probe;
 import io.roster.registry.instances.registration.Registrations;
+import io.roster.registry.instances.replicas.ReplicaMembership;
+import io.roster.registry.instances.replicas.WorkShares.CheckDuty;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 
@@ -42,9 +43,8 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  * a quarter of the healthy instances, fail within the grace period, the cause may be this
  * replica, its network, or a dependency of all health endpoints, such as another replica
  * of registry-server. Each further failure is stored only after it has lasted for the
- * grace period.
- * <p>
- * A call without an answer is repeated by a second replica, see {@link CheckRole}.
+ * grace period. That is enough time for a replica with a broken network to
+ * {@linkplain StepAsideRule step aside}.
  */
 @Slf4j
 final class CheckRounds implements SmartLifecycle {
@@ -61,17 +61,11 @@ final class CheckRounds implements SmartLifecycle {
 
 	private static final int BACKOFF_DIVISOR = 4;
 
-	/**
-	 * The longest interval while only another replica reaches the instance, so that the
-	 * status soon shows both the fault and its repair.
-	 */
-	private static final Duration CONTRADICTED_INTERVAL = Duration.ofSeconds(10);
-
 	private final ClientStates states;
 
 	private final Registrations registrations;
 
-	private final CheckingReplicas replicas;
+	private final ReplicaMembership replicas;
 
 	private final ScheduledThreadPoolExecutor timer = new ScheduledThreadPoolExecutor(1,
 			createDaemonThreadFactory("roster-checks-"));
@@ -80,7 +74,14 @@ final class CheckRounds implements SmartLifecycle {
 
 	private final CallThreads slowPool = new CallThreads(createDaemonThreadFactory("roster-slow-check-"), this.timer);
 
+	private final CallThreads samplePool = new CallThreads(createDaemonThreadFactory("roster-sample-"), this.timer);
+
 	private final ProbeCalls calls;
+
+	/** Confined to the timer thread. */
+	private final StepAsideRule stepAsideRule = new StepAsideRule();
+
+	private final StepAsideDriver stepAsideDriver;
 
 	/**
 	 * The scheduled checks, keyed by registration id and check id. Confined to the timer
@@ -88,25 +89,19 @@ final class CheckRounds implements SmartLifecycle {
 	 */
 	private final Map<String, Map<String, ScheduledCheck>> scheduledChecks = new HashMap<>();
 
-	/** Keyed by {@link CheckRole#key()}. Confined to the timer thread. */
-	private final Map<String, ScheduledCheck> checksByKey = new HashMap<>();
-
-	private final SecondOpinions opinions;
-
-	private final AtomicBoolean replicasChanged = new AtomicBoolean();
-
 	private final MassFailure<ScheduledCheck> massFailure = new MassFailure<>(System::nanoTime);
 
 	private volatile @Nullable Subscription subscription;
 
-	CheckRounds(ClientStates states, Registrations registrations, CheckingReplicas replicas, ProbeAddresses addresses,
+	CheckRounds(ClientStates states, Registrations registrations, ReplicaMembership replicas, ProbeAddresses addresses,
 			Supplier<String> replicaName) {
 		this.states = states;
 		this.registrations = registrations;
 		this.replicas = replicas;
 		this.timer.setRemoveOnCancelPolicy(true);
 		this.calls = new ProbeCalls(addresses, this.timer);
-		this.opinions = new SecondOpinions(replicas, replicaName, this::runOnTimerThread);
+		this.stepAsideDriver = new StepAsideDriver(this.stepAsideRule, replicas, replicaName, this.calls,
+				this.samplePool, this::runOnTimerThread);
 	}
 
 	private static ThreadFactory createDaemonThreadFactory(String prefix) {
@@ -123,24 +118,18 @@ final class CheckRounds implements SmartLifecycle {
 	@Override
 	public void start() {
 		Subscription ofStates = this.states.subscribe((id, state) -> runOnTimerThread(() -> updateChecks(id, state)));
-		Subscription ofReplicas = this.replicas.onChange(() -> {
-			if (!this.replicasChanged.getAndSet(true)) {
-				runOnTimerThread(this::followReplicas);
-			}
-		});
+		ScheduledFuture<?> rounds = this.timer.scheduleWithFixedDelay(() -> runOnTimerThread(this::compareWithReplicas),
+				0, StepAsideRule.ROUND.toMillis(), TimeUnit.MILLISECONDS);
 		this.subscription = () -> {
 			ofStates.close();
-			ofReplicas.close();
+			rounds.cancel(false);
 		};
 	}
 
-	private void followReplicas() {
-		this.replicasChanged.set(false);
-		for (String key : this.opinions.openKeys()) {
-			ScheduledCheck scheduled = this.checksByKey.get(key);
-			if (scheduled != null) {
-				scheduled.followReplicas();
-			}
+	private void compareWithReplicas() {
+		boolean anotherHasSteppedAside = this.stepAsideDriver.runRound();
+		if (anotherHasSteppedAside) {
+			this.scheduledChecks.values().forEach((checks) -> checks.values().forEach(ScheduledCheck::takeOver));
 		}
 	}
 
@@ -174,7 +163,6 @@ final class CheckRounds implements SmartLifecycle {
 		}
 		else {
 			this.scheduledChecks.put(id, after);
-			after.values().forEach((scheduled) -> this.checksByKey.put(scheduled.role.key(), scheduled));
 		}
 	}
 
@@ -225,12 +213,13 @@ final class CheckRounds implements SmartLifecycle {
 	}
 
 	/**
-	 * Shuts down the timer and both thread pools.
+	 * Shuts down the timer and the thread pools.
 	 */
 	void close() {
 		this.timer.shutdownNow();
 		this.quickPool.close();
 		this.slowPool.close();
+		this.samplePool.close();
 	}
 
 	/**
@@ -245,8 +234,6 @@ final class CheckRounds implements SmartLifecycle {
 
 		private final Probe probe;
 
-		private final CheckRole role;
-
 		private final long createdAtNanos = System.nanoTime();
 
 		/**
@@ -254,13 +241,10 @@ final class CheckRounds implements SmartLifecycle {
 		 */
 		private HealthCheck check;
 
+		/** The duty of this replica when the last run began. */
+		private CheckDuty duty = CheckDuty.NONE;
+
 		private HealthCheck.@Nullable State lastState;
-
-		/** Whether this replica decided on the check when it got the last result. */
-		private boolean decided;
-
-		/** The result to store, while it waits for the second opinion. */
-		private @Nullable ProbeResult pendingResult;
 
 		private int consecutiveResults;
 
@@ -284,13 +268,10 @@ final class CheckRounds implements SmartLifecycle {
 			this.principal = principal;
 			this.check = check;
 			this.probe = probe;
-			this.role = new CheckRole(CheckRounds.this.replicas, CheckRounds.this.opinions, System::nanoTime,
-					registrationId, check.id(), probe);
-			this.role.refresh();
 			// A client waits for the first result, so a new check runs immediately.
 			// Other checks are spread over their interval.
 			long delayMillis = 0;
-			if (check.reports() != 0 && !this.role.owesOpinion()) {
+			if (check.reports() != 0) {
 				delayMillis = ThreadLocalRandom.current().nextLong(probe.intervalMs());
 			}
 			this.nextRun = schedule(delayMillis);
@@ -326,15 +307,20 @@ final class CheckRounds implements SmartLifecycle {
 		ScheduledCheck update(HealthCheck check) {
 			this.check = check;
 			// The registration was rewritten, for example by a client that restarted.
-			if (this.backingOff || isOverruled()) {
+			if (this.backingOff) {
 				runNow();
 			}
 			return this;
 		}
 
-		/** The first replica stores its failure if the second opinion comes too late. */
-		private boolean isOverruled() {
-			return this.role.hasTakenOver() && this.check.fails() && this.lastState != HealthCheck.State.CRITICAL;
+		/**
+		 * Corrects, without waiting for the interval, a failure that a replica may have
+		 * stored before it stepped aside.
+		 */
+		void takeOver() {
+			if (this.duty == CheckDuty.NONE && this.check.fails()) {
+				runNow();
+			}
 		}
 
 		/** Does nothing while a call is in progress. */
@@ -346,54 +332,38 @@ final class CheckRounds implements SmartLifecycle {
 		}
 
 		/**
-		 * Reacts to a question or an opinion of another replica.
-		 */
-		void followReplicas() {
-			boolean owedOpinion = this.role.owesOpinion();
-			boolean wasContradicted = this.role.isContradicted();
-			this.role.refresh();
-			if (!this.role.calls()) {
-				forgetResults();
-			}
-			boolean isNewlyAsked = this.role.owesOpinion() && !owedOpinion;
-			if (isNewlyAsked || (this.role.isContradicted() && !wasContradicted)) {
-				runNow();
-			}
-			if (this.role.remainingWaitNanos() == 0) {
-				storePendingResult();
-			}
-		}
-
-		private void forgetResults() {
-			this.lastState = null;
-			this.pendingResult = null;
-			CheckRounds.this.massFailure.remove(this);
-		}
-
-		/**
 		 * Cancels this check permanently, and removes it from the mass failure detection.
 		 */
 		void cancel() {
 			this.cancelled = true;
-			forgetResults();
-			this.role.withdraw();
-			CheckRounds.this.checksByKey.remove(this.role.key(), this);
+			CheckRounds.this.massFailure.remove(this);
+			CheckRounds.this.stepAsideRule.forget(this.probe.authority());
 			this.nextRun.cancel(false);
 		}
 
 		private void run() {
-			this.role.refresh();
-			if (!this.role.calls()) {
-				forgetResults();
+			CheckDuty current = CheckRounds.this.replicas.dutyFor(this.registrationId);
+			if (current != this.duty) {
+				changeDuty(current);
+			}
+			if (current == CheckDuty.NONE) {
 				this.nextRun = schedule(this.probe.intervalMs());
 				return;
 			}
-			this.role.callStarted();
 			Duration timeout = Duration.ofMillis(this.probe.timeoutMs());
 			if (!this.lastCallWasSlow && timeout.compareTo(SLOW_CALL_THRESHOLD) > 0) {
 				timeout = SLOW_CALL_THRESHOLD;
 			}
 			submitCall(this.lastCallWasSlow, timeout, System.nanoTime());
+		}
+
+		private void changeDuty(CheckDuty current) {
+			this.duty = current;
+			this.lastState = null;
+			CheckRounds.this.massFailure.remove(this);
+			if (current == CheckDuty.NONE) {
+				CheckRounds.this.stepAsideRule.checkMoved(this.probe.authority());
+			}
 		}
 
 		private void submitCall(boolean slow, Duration timeout, long runStartNanos) {
@@ -419,20 +389,17 @@ final class CheckRounds implements SmartLifecycle {
 			if (this.cancelled) {
 				return;
 			}
-			this.role.refresh();
+			recordConnection(result);
 			if (result.timedOut() && timeout.toMillis() < this.probe.timeoutMs()) {
-				this.role.ask();
 				submitCall(true, Duration.ofMillis(this.probe.timeoutMs()), runStartNanos);
 				return;
 			}
 			this.lastCallWasSlow = callDuration.compareTo(SLOW_CALL_THRESHOLD) > 0;
 			boolean critical = result.state() == HealthCheck.State.CRITICAL;
-			this.role.callEnded(!result.unanswered());
-			if (result.state() == this.lastState && this.role.decides() == this.decided) {
+			if (result.state() == this.lastState) {
 				this.consecutiveResults++;
 			}
 			else {
-				this.decided = this.role.decides();
 				this.consecutiveResults = 1;
 				this.stateSinceNanos = System.nanoTime();
 				trackMassFailure(critical);
@@ -441,32 +408,30 @@ final class CheckRounds implements SmartLifecycle {
 			scheduleNextRun(critical, callDuration, runStartNanos);
 			int needed = critical ? this.probe.failures() : this.probe.successes();
 			boolean isNewResult = this.check.state() != result.state() || this.check.reports() == 0;
-			this.pendingResult = null;
-			if (this.consecutiveResults >= needed && isNewResult && !CheckRounds.this.massFailure.includes(this)) {
-				this.pendingResult = result;
-				storePendingResult();
-			}
-		}
-
-		private void storePendingResult() {
-			ProbeResult result = this.pendingResult;
-			if (result == null) {
-				return;
-			}
-			long waitNanos = this.role.remainingWaitNanos();
-			if (waitNanos > 0) {
-				ScheduledFuture<?> unused = CheckRounds.this.timer
-					.schedule(() -> runOnTimerThread(this::storePendingResult), waitNanos, TimeUnit.NANOSECONDS);
-				return;
-			}
-			this.pendingResult = null;
-			if (this.role.decides()) {
+			boolean isDue = this.consecutiveResults >= needed && isNewResult;
+			if (isDue && !CheckRounds.this.massFailure.includes(this) && !hasSteppedAside()) {
 				storeResult(result);
 			}
 		}
 
+		private void recordConnection(ProbeResult result) {
+			StepAsideRule rule = CheckRounds.this.stepAsideRule;
+			if (result.connectFailed()) {
+				rule.checkMissed(this.probe.authority(), !this.check.fails(), System.nanoTime());
+			}
+			else {
+				rule.forget(this.probe.authority());
+			}
+		}
+
+		/** Covers both ends of the call, which can take a long time. */
+		private boolean hasSteppedAside() {
+			return this.duty == CheckDuty.OBSERVE
+					|| CheckRounds.this.replicas.dutyFor(this.registrationId) == CheckDuty.OBSERVE;
+		}
+
 		private void scheduleNextRun(boolean critical, Duration callDuration, long runStartNanos) {
-			boolean stillFailing = critical && this.check.fails() && !this.role.isContradicted();
+			boolean stillFailing = critical && this.check.fails();
 			boolean startingUp = stillFailing && System.nanoTime() - this.createdAtNanos < STARTUP_PERIOD.toNanos();
 			this.backingOff = stillFailing && this.lastCallWasSlow && !startingUp;
 			long backoffMillis = 0;
@@ -474,24 +439,20 @@ final class CheckRounds implements SmartLifecycle {
 				backoffMillis = computeBackoff(Duration.ofNanos(System.nanoTime() - this.stateSinceNanos)).toMillis();
 			}
 			long intervalMillis = startingUp ? Probe.MIN_INTERVAL.toMillis() : this.probe.intervalMs();
-			if (this.role.isContradicted()) {
-				intervalMillis = Math.min(intervalMillis, CONTRADICTED_INTERVAL.toMillis());
-			}
 			long elapsedMillis = Duration.ofNanos(System.nanoTime() - runStartNanos).toMillis();
 			long pauseMillis = Math.max(intervalMillis - elapsedMillis, callDuration.toMillis());
 			this.nextRun = schedule(Math.max(backoffMillis, pauseMillis));
 		}
 
 		private void trackMassFailure(boolean critical) {
-			boolean hasFailedBefore = critical && this.check.fails();
-			if (!this.decided || hasFailedBefore) {
+			if (!critical) {
+				CheckRounds.this.massFailure.markPassing(this);
+			}
+			else if (this.check.fails()) {
 				CheckRounds.this.massFailure.remove(this);
 			}
-			else if (critical) {
-				CheckRounds.this.massFailure.markNewlyFailing(this);
-			}
 			else {
-				CheckRounds.this.massFailure.markPassing(this);
+				CheckRounds.this.massFailure.markNewlyFailing(this);
 			}
 		}
 

@@ -4,6 +4,8 @@ import java.util.Comparator;
 import java.util.Objects;
 
 import io.roster.registry.instances.check.ChecksView.UnreachableInstances;
+import io.roster.registry.instances.replicas.CheckReport;
+import io.roster.registry.instances.replicas.ReplicaMembership;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import lombok.RequiredArgsConstructor;
@@ -19,15 +21,16 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class ChecksController {
 
-	private final CheckingReplicas replicas;
+	private final ReplicaMembership replicas;
 
 	@Operation(summary = "List the replicas that cannot reach instances with health checks")
 	@GetMapping("/api/v1/checks")
 	ChecksView checks() {
-		return new ChecksView(this.replicas.states()
+		return new ChecksView(this.replicas.reports()
 			.stream()
-			.map((state) -> state.checks().unreachable())
+			.map(CheckReport::unreachable)
 			.filter(Objects::nonNull)
+			.map((each) -> new UnreachableInstances(each.replica(), each.instances(), each.example()))
 			.distinct()
 			.sorted(Comparator.comparing(UnreachableInstances::replica))
 			.toList());

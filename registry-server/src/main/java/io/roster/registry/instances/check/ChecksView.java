@@ -15,7 +15,7 @@ record ChecksView(@Schema(
 	 * The instances that one replica cannot reach, although another replica can.
 	 */
 	@Schema(name = "UnreachableInstances",
-			description = "Instances that do not answer one replica. Another replica reaches and checks them.")
+			description = "Instances that one replica cannot connect to, although another replica can.")
 	record UnreachableInstances(
 			@Schema(description = "The host and the port of the replica", example = "roster-3:8760") String replica,
 			@Schema(description = "How many instances", example = "10") int instances,

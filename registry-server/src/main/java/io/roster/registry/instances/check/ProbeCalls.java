@@ -70,7 +70,8 @@ final class ProbeCalls {
 	 */
 	ProbeResult call(Probe probe, Duration timeout) {
 		AtomicBoolean timedOut = new AtomicBoolean();
-		try (Socket socket = new Socket()) {
+		Socket socket = new Socket();
+		try (socket) {
 			InetAddress address = this.addresses.resolver().resolve(probe.address());
 			if (!this.addresses.isAllowed(address, probe.port())) {
 				return ProbeResult.of(State.CRITICAL, probe + ": registry-server does not call this address");
@@ -89,14 +90,27 @@ final class ProbeCalls {
 			}
 		}
 		catch (UnknownHostException ex) {
-			return ProbeResult.ofFailedCall(probe + ": the host name is not known to registry-server");
+			return new ProbeResult(State.CRITICAL, probe + ": the host name is not known to registry-server", false,
+					true);
 		}
 		catch (IOException ex) {
-			if (timedOut.get()) {
-				return ProbeResult.ofTimeout(probe + ": no answer after " + timeout.toMillis() + " ms");
-			}
-			return ProbeResult.ofFailedCall(probe + ": " + ex.getMessage());
+			boolean isTimeout = timedOut.get();
+			String reason = isTimeout ? "no answer after " + timeout.toMillis() + " ms" : ex.getMessage();
+			return new ProbeResult(State.CRITICAL, probe + ": " + reason, isTimeout, !socket.isConnected());
 		}
+	}
+
+	/**
+	 * Opens a connection and closes it again, and blocks meanwhile.
+	 * @param authority the result of {@link Probe#authority()}
+	 * @param timeout the timeout, which excludes the resolution of the host name
+	 * @return whether the address is allowed and has accepted the connection
+	 */
+	boolean canConnect(String authority, Duration timeout) {
+		int colon = authority.lastIndexOf(':');
+		int port = Integer.parseInt(authority.substring(colon + 1));
+		Probe probe = new Probe(authority.substring(0, colon), port, false, null, "GET", Map.of(), 0, 0, 1, 1);
+		return call(probe, timeout).state() == State.PASSING;
 	}
 
 	private ProbeResult runProbe(Probe probe, Socket plain) throws IOException {

@@ -8,8 +8,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
 import io.roster.discovery.lane.Lanes;
-import io.roster.registry.instances.check.CheckingReplicas;
 import io.roster.registry.instances.imports.ImportProperties.Registry;
+import io.roster.registry.instances.replicas.ReplicaMembership;
 
 /**
  * Assigns each imported service to one of the replicas whose settings import it. This
@@ -23,7 +23,7 @@ final class ImportShares {
 	 */
 	private static final Duration RESTART = Duration.ofMinutes(2);
 
-	private final CheckingReplicas replicas;
+	private final ReplicaMembership replicas;
 
 	private final LongSupplier ticker;
 
@@ -32,7 +32,7 @@ final class ImportShares {
 	/** When there may last have been an import of which this replica does not know. */
 	private volatile long lastUncertainNanos;
 
-	ImportShares(CheckingReplicas replicas, LongSupplier ticker) {
+	ImportShares(ReplicaMembership replicas, LongSupplier ticker) {
 		this.replicas = replicas;
 		this.ticker = ticker;
 		this.lastUncertainNanos = ticker.getAsLong();

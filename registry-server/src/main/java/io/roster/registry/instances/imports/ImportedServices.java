@@ -16,12 +16,12 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.directory.Directory;
-import io.roster.registry.instances.check.CheckingReplicas;
 import io.roster.registry.instances.imports.ImportProperties.Registry;
 import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.instances.registration.ClientStates.ClientState;
 import io.roster.registry.instances.registration.RegistrationKey;
 import io.roster.registry.instances.registration.Registrations;
+import io.roster.registry.instances.replicas.ReplicaMembership;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.event.ApplicationReadyEvent;
@@ -74,7 +74,7 @@ public class ImportedServices implements ClientStates.Listener, AutoCloseable {
 	 * each configured registry, without starting the imports. Subscribes to the
 	 * registrations only if there is an import, and otherwise treats them as loaded.
 	 */
-	ImportedServices(ImportProperties properties, Registrations registrations, CheckingReplicas replicas,
+	ImportedServices(ImportProperties properties, Registrations registrations, ReplicaMembership replicas,
 			ClientStates states, SslBundles bundles, Directory directory, Coordination coordination,
 			MeterRegistry meters) {
 		this.meter = MultiGauge.builder("roster.reserve.used")

@@ -176,6 +176,27 @@ class ProbeCallsTests {
 	}
 
 	@Test
+	void aResetIsNoFailureToConnectButARefusalIs() throws Exception {
+		Probe probe;
+		try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
+			probe = probe("127.0.0.1", server.getLocalPort(), false, "/");
+			CompletableFuture<ProbeResult> result = call(probe, LIMIT);
+			try (Socket socket = server.accept()) {
+				assertThat(socket.getInputStream().read()).isEqualTo('G');
+				socket.setSoLinger(true, 0);
+			}
+			assertThat(result.get(30, TimeUnit.SECONDS).state()).isEqualTo(State.CRITICAL);
+			assertThat(result.get().connectFailed()).isFalse();
+			assertThat(this.local.canConnect(probe.authority(), LIMIT)).isTrue();
+			assertThat(new ProbeCalls(new ProbeAddresses(false, (port) -> false), timer).canConnect(probe.authority(),
+					LIMIT))
+				.isFalse();
+		}
+		assertThat(this.local.call(probe, LIMIT).connectFailed()).isTrue();
+		assertThat(this.local.canConnect(probe.authority(), LIMIT)).isFalse();
+	}
+
+	@Test
 	@Tag("slow")
 	void anAnswerThatArrivesByteByByteEndsAtTheLimit() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {

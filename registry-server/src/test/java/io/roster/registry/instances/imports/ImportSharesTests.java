@@ -7,8 +7,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.IntStream;
 
 import io.roster.ensemble.LocalEnsemble;
-import io.roster.registry.instances.check.JoinedReplica;
 import io.roster.registry.instances.imports.ImportProperties.Registry;
+import io.roster.registry.instances.replicas.JoinedReplica;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -32,7 +32,7 @@ record CheckReport(List<String> warnings) {
 	}
 
 	private static String describe(JsonObject unreachable) {
-		return ("The replica %s cannot reach %s with a health check, such as %s. Another replica has taken over. "
+		return ("The replica %s cannot reach %s with a health check, such as %s, although another replica can. "
 				+ "Check the routes, the firewall and the DNS of %1$s.")
 			.formatted(unreachable.getString("replica"),
 					Terminal.formatCount(unreachable.getInt("instances"), "instance"),

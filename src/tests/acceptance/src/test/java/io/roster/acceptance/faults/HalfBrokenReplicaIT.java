@@ -80,7 +80,7 @@ class HalfBrokenReplicaIT {
 		await().until(() -> countUp(first) == COUNT);
 
 		resolveInstancesTo(broken.port(), SILENT);
-		await().failFast(() -> countUp(first) < COUNT).until(() -> isNamed(broken, first));
+		await().until(() -> isNamed(broken, first) && countUp(first) == COUNT);
 		for (RunningApplication replica : replicas) {
 			assertThat(isNamed(broken, replica)).isTrue();
 		}

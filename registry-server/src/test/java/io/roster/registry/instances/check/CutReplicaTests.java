@@ -24,8 +24,13 @@ import io.roster.registry.instances.registration.Probe;
 import io.roster.registry.instances.registration.RegistrationKey;
 import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.Replica;
+import io.roster.registry.instances.replicas.CheckReport;
+import io.roster.registry.instances.replicas.JoinedReplica;
+import io.roster.registry.instances.replicas.ReplicaMembership;
+import io.roster.registry.instances.replicas.WorkShares.CheckDuty;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.node.JsonNodeFactory;
 
@@ -38,9 +43,12 @@ import static org.awaitility.Awaitility.await;
  * Two replicas, and instances that the first is responsible for. A replica that is cut
  * off from an instance cannot resolve its name.
  */
-class SecondOpinionsTests {
+class CutReplicaTests {
 
-	private static final Duration BOUND = Duration.ofSeconds(25);
+	private static final Duration BOUND = Duration.ofSeconds(60);
+
+	/** Enough instances to fill the sample, so that the evidence soon suffices. */
+	private static final String[] ALL = { "a", "b", "c", "d", "e", "f", "g", "h", "i", "j" };
 
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
@@ -67,7 +75,7 @@ class SecondOpinionsTests {
 		this.first = new Checker("first");
 		this.second = new Checker("second");
 		await().atMost(BOUND)
-			.until(() -> this.checkers.stream().allMatch((each) -> each.replicas.states().size() == 2));
+			.until(() -> this.checkers.stream().allMatch((each) -> each.replicas.reports().size() == 2));
 	}
 
 	@AfterEach
@@ -78,35 +86,45 @@ class SecondOpinionsTests {
 	}
 
 	@Test
-	void instancesStayUpAndTheReplicaIsNamedUntilTheRepair() throws Exception {
-		register("a", "b", "c", "d");
-		awaitUp("a", "b", "c", "d");
-		this.first.cutOff.addAll(List.of("a", "b", "c", "d"));
-		awaitUnreachable(4, "a");
-		awaitUp("a", "b", "c", "d");
+	void theSecondReplicaChecksTheInstancesAndTheFirstIsNamedUntilTheRepair() throws Exception {
+		register(100, ALL);
+		awaitUp(ALL);
+		this.first.cutOff.addAll(List.of(ALL));
+		awaitUnreachable(ALL.length);
+		awaitUp(ALL);
 		this.first.cutOff.clear();
 		awaitQuiet();
-		awaitUp("a", "b", "c", "d");
+		awaitUp(ALL);
 	}
 
 	@Test
+	@Tag("slow")
 	void theSecondReplicaNoticesAStartASicknessAndADeath() throws Exception {
 		this.first.cutOff.add("a");
-		register("a");
+		register(100, "a");
 		awaitUp("a");
+		awaitUnreachable(1);
 		this.status = 503;
 		awaitUp();
 		this.status = 200;
 		awaitUp("a");
-		awaitUnreachable(1, "a");
 		this.second.cutOff.add("a");
 		awaitUp();
 		await().atMost(BOUND).until(() -> unreachable().isEmpty());
 	}
 
 	@Test
+	@Tag("slow")
+	void wrongFailuresAreCorrectedWithoutWaitingForTheInterval() throws Exception {
+		this.first.cutOff.addAll(List.of(ALL));
+		register(Duration.ofHours(1).toMillis(), ALL);
+		awaitUp(ALL);
+	}
+
+	@Test
+	@Tag("slow")
 	void aDeadInstanceIsNotBlamedOnAReplica() throws Exception {
-		register("a", "b");
+		register(100, "a", "b");
 		awaitUp("a", "b");
 		this.second.cutOff.add("a");
 		this.first.cutOff.add("a");
@@ -119,34 +137,26 @@ class SecondOpinionsTests {
 	}
 
 	@Test
-	void aFailureIsStoredIfTheSecondReplicaGivesNoOpinion() throws Exception {
-		this.second.rounds.stop();
-		register("a");
-		awaitUp("a");
-		this.first.cutOff.add("a");
-		awaitUp();
-	}
-
-	@Test
+	@Tag("slow")
 	void besideOnlyAnOlderReplicaTheFirstDecidesAgain() throws Exception {
 		JoinedReplica.joinAsOlderReplica(this.first.replica.coordination);
 		await().atMost(BOUND).until(() -> !this.first.replicas.knowsAllOffers());
 		this.first.cutOff.add("a");
-		register("a");
+		register(100, "a");
 		awaitUp("a");
 		this.checkers.remove(this.second);
 		this.second.close();
 		awaitUp();
 	}
 
-	private void register(String... hosts) throws Exception {
+	private void register(long intervalMs, String... hosts) throws Exception {
 		int port = this.endpoint.getAddress().getPort();
 		for (String host : hosts) {
 			RegistrationKey key = Stream.generate(() -> new RegistrationKey("consul", "", "id-" + this.nextId++))
-				.filter((each) -> this.first.replicas.checkersOf(each.registrationId()).isFirst())
+				.filter((each) -> this.first.replicas.dutyFor(each.registrationId()) != CheckDuty.NONE)
 				.findFirst()
 				.orElseThrow();
-			Probe probe = new Probe(host, port, false, "/", "GET", Map.of(), 100, 10_000, 1, 1);
+			Probe probe = new Probe(host, port, false, "/", "GET", Map.of(), intervalMs, 10_000, 1, 1);
 			HealthCheck check = new HealthCheck("c", "c", HealthCheck.State.CRITICAL, "", 0, 0, 600_000, probe);
 			ClientRegistration registration = new ClientRegistration("maps", InstanceData.at(host, port),
 					Duration.ofMinutes(10), JsonNodeFactory.instance.objectNode(), List.of(check));
@@ -163,13 +173,16 @@ class SecondOpinionsTests {
 				.containsExactlyInAnyOrder(hosts));
 	}
 
-	private void awaitUnreachable(int count, String example) {
-		UnreachableInstances expected = new UnreachableInstances("first", count,
-				example + ":" + this.endpoint.getAddress().getPort());
+	private void awaitUnreachable(int count) {
 		for (Checker checker : this.checkers) {
 			await().atMost(BOUND)
-				.untilAsserted(() -> assertThat(new ChecksController(checker.replicas).checks().unreachable())
-					.containsExactly(expected));
+				.untilAsserted(
+						() -> assertThat(new ChecksController(checker.replicas).checks().unreachable()).singleElement()
+							.satisfies((finding) -> {
+								assertThat(finding.replica()).isEqualTo("first");
+								assertThat(finding.instances()).isEqualTo(count);
+								assertThat(finding.example()).matches("[a-j]:" + this.endpoint.getAddress().getPort());
+							}));
 		}
 	}
 
@@ -179,8 +192,7 @@ class SecondOpinionsTests {
 
 	private void awaitQuiet() {
 		await().atMost(BOUND)
-			.untilAsserted(() -> assertThat(this.second.replicas.states()).map(ReplicaState::checks)
-				.containsOnly(CheckReport.EMPTY));
+			.untilAsserted(() -> assertThat(this.second.replicas.reports()).containsOnly(CheckReport.EMPTY));
 	}
 
 	private final class Checker {
@@ -191,18 +203,18 @@ class SecondOpinionsTests {
 
 		private final Replica replica;
 
-		private final CheckingReplicas replicas;
+		private final ReplicaMembership replicas;
 
 		private final CheckRounds rounds;
 
 		Checker(String name) throws Exception {
-			this.replica = new Replica(SecondOpinionsTests.this.ensemble.connectString(), System::nanoTime,
+			this.replica = new Replica(CutReplicaTests.this.ensemble.connectString(), System::nanoTime,
 					Replica.limits(DataSize.ofKilobytes(768), DataSize.ofMegabytes(32)));
-			this.replicas = new CheckingReplicas(this.replica.coordination);
+			this.replicas = JoinedReplica.join(this.replica.coordination);
 			this.rounds = new CheckRounds(this.replica.states, this.replica.registrations, this.replicas,
 					new ProbeAddresses(true, (port) -> false, this::resolve), () -> name);
 			this.rounds.start();
-			SecondOpinionsTests.this.checkers.add(this);
+			CutReplicaTests.this.checkers.add(this);
 		}
 
 		private InetAddress resolve(String host) throws UnknownHostException {

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.check;
+package io.roster.registry.instances.replicas;
 
 import java.util.Objects;
 import java.util.Set;
@@ -12,11 +12,11 @@ import tools.jackson.databind.json.JsonMapper;
  *
  * @param process the id of the process, which can have several znodes after a lost reply
  * @param offers the work for which the replica has the settings
- * @param checks the replica's part in the exchange of {@link SecondOpinions}
+ * @param checks the state of the replica's health checks
  */
-record ReplicaState(String process, Set<String> offers, CheckReport checks) {
+public record ReplicaData(String process, Set<String> offers, CheckReport checks) {
 
-	ReplicaState {
+	public ReplicaData {
 		Objects.requireNonNull(process);
 		Objects.requireNonNull(offers);
 		Objects.requireNonNull(checks);
@@ -24,15 +24,15 @@ record ReplicaState(String process, Set<String> offers, CheckReport checks) {
 
 	/**
 	 * Parses the data of a znode.
-	 * @return the state, or {@code null} if the data is invalid or empty. Replicas up to
+	 * @return the data, or {@code null} if the data is invalid or empty. Replicas up to
 	 * 0.1.0-preview.8 leave it empty
 	 */
-	static @Nullable ReplicaState read(byte @Nullable [] data) {
+	static @Nullable ReplicaData read(byte @Nullable [] data) {
 		if (data == null || data.length == 0) {
 			return null;
 		}
 		try {
-			return JsonMapper.shared().readValue(data, ReplicaState.class);
+			return JsonMapper.shared().readValue(data, ReplicaData.class);
 		}
 		catch (JacksonException ex) {
 			return null;

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.check;
+package io.roster.registry.instances.replicas;
 
 import java.time.Duration;
 import java.util.Arrays;
@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.registry.instances.replicas.WorkShares.CheckDuty;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
@@ -19,7 +20,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Replicas that divide the checks.
  */
-class CheckingReplicasTests {
+class ReplicaMembershipTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 
@@ -29,16 +30,16 @@ class CheckingReplicasTests {
 	void aReplicaJoinsOnceItMayCreateItsZnode() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				Coordination one = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
-				CheckingReplicas replicas = new CheckingReplicas(one)) {
-			await().atMost(BOUND).until(() -> replicas.checkersOf("any").isFirst());
+				ReplicaMembership replicas = new ReplicaMembership(one)) {
+			await().atMost(BOUND).until(() -> decides(replicas, "any"));
 			replicas.offer(List.of("task"));
 			CuratorFramework client = one.client();
-			String znode = CheckingReplicas.ROOT + "/" + client.getChildren().forPath(CheckingReplicas.ROOT).get(0);
+			String znode = ReplicaMembership.ROOT + "/" + client.getChildren().forPath(ReplicaMembership.ROOT).get(0);
 			ACL withoutCreate = new ACL(Perms.ALL & ~Perms.CREATE, Ids.ANYONE_ID_UNSAFE);
-			client.setACL().withACL(Arrays.asList(withoutCreate)).forPath(CheckingReplicas.ROOT);
+			client.setACL().withACL(Arrays.asList(withoutCreate)).forPath(ReplicaMembership.ROOT);
 			client.delete().forPath(znode);
-			await().atMost(BOUND).until(() -> replicas.states().isEmpty());
-			client.setACL().withACL(Ids.OPEN_ACL_UNSAFE).forPath(CheckingReplicas.ROOT);
+			await().atMost(BOUND).until(() -> replicas.reports().isEmpty());
+			client.setACL().withACL(Ids.OPEN_ACL_UNSAFE).forPath(ReplicaMembership.ROOT);
 			await().atMost(BOUND).until(() -> replicas.isResponsibleFor("task", List.of("task")));
 		}
 	}
@@ -48,19 +49,21 @@ class CheckingReplicasTests {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				Coordination one = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
 				Coordination other = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10))) {
-			try (CheckingReplicas first = new CheckingReplicas(one);
-					CheckingReplicas second = new CheckingReplicas(other)) {
+			try (ReplicaMembership first = new ReplicaMembership(one);
+					ReplicaMembership second = new ReplicaMembership(other)) {
 				await().atMost(BOUND)
-					.untilAsserted(() -> assertThat(IDS)
-						.allMatch((id) -> first.checkersOf(id).isFirst() != second.checkersOf(id).isFirst()));
-				long part = IDS.stream().filter((id) -> first.checkersOf(id).isFirst()).count();
+					.untilAsserted(() -> assertThat(IDS).allMatch((id) -> decides(first, id) != decides(second, id)));
+				long part = IDS.stream().filter((id) -> decides(first, id)).count();
 				assertThat(part).isBetween(350L, 650L);
 				other.close();
-				await().atMost(BOUND)
-					.untilAsserted(() -> assertThat(IDS).allMatch((id) -> first.checkersOf(id).isFirst()));
-				assertThat(IDS).noneMatch((id) -> second.checkersOf(id).isFirst());
+				await().atMost(BOUND).untilAsserted(() -> assertThat(IDS).allMatch((id) -> decides(first, id)));
+				assertThat(IDS).noneMatch((id) -> decides(second, id));
 			}
 		}
+	}
+
+	private static boolean decides(ReplicaMembership replica, String registrationId) {
+		return replica.dutyFor(registrationId) == CheckDuty.DECIDE;
 	}
 
 }

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.check;
+package io.roster.registry.instances.replicas;
 
 import java.time.Duration;
 import java.util.Comparator;
@@ -13,11 +13,16 @@ public final class JoinedReplica implements AutoCloseable {
 
 	public final Coordination coordination;
 
-	public final CheckingReplicas replicas;
+	public final ReplicaMembership replicas;
 
 	public JoinedReplica(String connectString) {
 		this.coordination = Coordination.connect(connectString, Duration.ofSeconds(10));
-		this.replicas = new CheckingReplicas(this.coordination);
+		this.replicas = new ReplicaMembership(this.coordination);
+	}
+
+	/** Joins with the session of a replica that the caller closes. */
+	public static ReplicaMembership join(Coordination coordination) {
+		return new ReplicaMembership(coordination);
 	}
 
 	/** Joins as replicas up to 0.1.0-preview.8 do, and returns the path of the znode. */
@@ -26,7 +31,7 @@ public final class JoinedReplica implements AutoCloseable {
 			.create()
 			.creatingParentsIfNeeded()
 			.withMode(CreateMode.EPHEMERAL)
-			.forPath(CheckingReplicas.ROOT + "/" + UUID.randomUUID(), new byte[0]);
+			.forPath(ReplicaMembership.ROOT + "/" + UUID.randomUUID(), new byte[0]);
 	}
 
 	/** Returns the path of the znode to which an older replica assigns a task. */
@@ -37,11 +42,11 @@ public final class JoinedReplica implements AutoCloseable {
 			mixed = (mixed ^ (mixed >>> 15)) * 0x846ca68b;
 			return mixed ^ (mixed >>> 16);
 		});
-		return CheckingReplicas.ROOT + "/" + znodeNames.stream().max(byHash).orElseThrow();
+		return ReplicaMembership.ROOT + "/" + znodeNames.stream().max(byHash).orElseThrow();
 	}
 
 	public List<String> znodeNames() throws Exception {
-		return this.coordination.client().getChildren().forPath(CheckingReplicas.ROOT);
+		return this.coordination.client().getChildren().forPath(ReplicaMembership.ROOT);
 	}
 
 	@Override

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.check;
+package io.roster.registry.instances.replicas;
 
 import java.util.Arrays;
 import java.util.List;
@@ -32,10 +32,7 @@ final class ReplicaZnode {
 
 	private static final long RETRY_MILLIS = 5_000;
 
-	private static final long MIN_PAUSE_MILLIS = 20;
-
-	/** Limits the writes, which go to all members and all replicas. */
-	private static final int BYTES_PER_MILLI = 200;
+	private static final long PAUSE_MILLIS = 20;
 
 	private final Mirror replicas;
 
@@ -147,7 +144,7 @@ final class ReplicaZnode {
 			return;
 		}
 		CompletableFuture<Void> unused = znodes.commit(writes).thenAccept((reply) -> {
-			long pauseMillis = MIN_PAUSE_MILLIS + wanted.length / BYTES_PER_MILLI;
+			long pauseMillis = PAUSE_MILLIS;
 			if (reply.outcome() == RequestOutcome.REFUSED) {
 				log.debug("The state of this replica was not written", reply.failure());
 				pauseMillis = RETRY_MILLIS;

@@ -1,0 +1,174 @@
+package io.roster.registry.instances.check;
+
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+import io.roster.registry.instances.check.CheckSimulation.Network;
+import io.roster.registry.instances.check.CheckSimulation.Outcome;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+/**
+ * Runs the rule beside the rule of 0.1.0-preview.8, in a {@link CheckSimulation}.
+ * {@code -Dsimulation.histories} sets the number of seeds.
+ */
+class StepAsideRuleTests {
+
+	private static final int SECOND = 1_000;
+
+	private static final int MINUTE = 60 * SECOND;
+
+	private static final int INSTANCES = 120;
+
+	/** The time for the first failed checks, and for the next checks after a change. */
+	private static final int TWO_INTERVALS = 2 * CheckSimulation.INTERVAL;
+
+	static LongStream seeds() {
+		return LongStream.range(0, Integer.getInteger("simulation.histories", 4));
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void onASoundNetworkEachResultAndEachTimeIsThatOfPreview8(long seed) {
+		Network network = sickInstancesAndDeadRacks(seed);
+		int replicas = 2 + (int) (seed % 2);
+		CheckSimulation today = new CheckSimulation(seed, INSTANCES, replicas, 0, network).runUntil(10 * MINUTE);
+		CheckSimulation preview8 = new CheckSimulation(seed, INSTANCES, replicas, replicas, network)
+			.runUntil(10 * MINUTE);
+		assertThat(today.storedResults()).hasSizeGreaterThan(INSTANCES).isEqualTo(preview8.storedResults());
+		assertThat(today.everAside()).isEmpty();
+		assertThat(today.sampleCalls()).isPositive();
+	}
+
+	/** Each kind of trouble is the same for every caller. */
+	private static Network sickInstancesAndDeadRacks(long seed) {
+		Random random = new Random(seed);
+		int rackPeriod = (3 + random.nextInt(60)) * SECOND;
+		return (replica, instance, time, chance) -> switch (instance % 8) {
+			case 0 -> (chance < 0.5) ? Outcome.REFUSED : Outcome.PASSES;
+			case 1 -> (chance < 0.5) ? Outcome.SILENT : Outcome.PASSES;
+			case 2 -> (chance < 0.8) ? Outcome.FAILS_AFTER_CONNECTING : Outcome.PASSES;
+			case 3 -> (time / rackPeriod % 2 == 1) ? Outcome.SILENT : Outcome.PASSES;
+			case 4 -> (time / (instance * 100L) % 2 == 1) ? Outcome.REFUSED : Outcome.PASSES;
+			default -> Outcome.PASSES;
+		};
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aCutReplicaStepsAsideUntilTheRepair(long seed) {
+		Outcome fault = (seed % 2 == 0) ? Outcome.SILENT : Outcome.REFUSED;
+		Network network = (replica, instance, time, chance) -> {
+			boolean isCut = replica == 0 && time >= MINUTE && time < 3 * MINUTE;
+			boolean isDead = instance == 7 && time >= 2 * MINUTE;
+			return (isCut || isDead) ? fault : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 3, 0, network);
+		assertThat(today.runUntil(MINUTE + 10 * SECOND).aside()).containsExactly(0);
+		assertThat(today.runUntil(MINUTE + 10 * SECOND + TWO_INTERVALS).down()).isEmpty();
+		assertThat(today.runUntil(3 * MINUTE - SECOND).down()).containsExactly(7);
+		assertThat(today.runUntil(3 * MINUTE + 5 * SECOND).aside()).isEmpty();
+		assertThat(today.runUntil(4 * MINUTE).down()).containsExactly(7);
+		assertThat(today.everAside()).containsExactly(0);
+		CheckSimulation preview8 = new CheckSimulation(seed, INSTANCES, 3, 3, network).runUntil(2 * MINUTE);
+		assertThat(preview8.down()).hasSizeGreaterThan(INSTANCES / 6);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aReplicaThatMissesOneInstanceStepsAsideWithinHalfAMinuteOfTheFirstFailure(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		Network network = (replica, instance, time, chance) -> {
+			boolean isMissed = replica == owner && instance == 5 && time >= MINUTE;
+			return isMissed ? Outcome.SILENT : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 2, 0, network);
+		assertThat(today.runUntil(MINUTE + TWO_INTERVALS).down()).containsExactly(5);
+		assertThat(today.runUntil(MINUTE + CheckSimulation.INTERVAL + 30 * SECOND).aside()).containsExactly(owner);
+		int writes = today.runUntil(2 * MINUTE).writes();
+		assertThat(today.runUntil(5 * MINUTE).down()).isEmpty();
+		assertThat(today.writes()).isEqualTo(writes);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void sickInstancesAndDeadRacksDoNotHideAMissedInstance(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		Network trouble = sickInstancesAndDeadRacks(seed);
+		Network network = (replica, instance, time, chance) -> {
+			boolean isMissed = replica == owner && instance == 5 && time >= MINUTE;
+			return isMissed ? Outcome.SILENT : trouble.call(replica, instance, time, chance);
+		};
+		CheckSimulation today = new CheckSimulation(seed, 4 * INSTANCES, 2, 0, network).runUntil(4 * MINUTE);
+		assertThat(today.aside()).containsExactly(owner);
+		assertThat(today.everAside()).containsExactly(owner);
+		assertThat(today.down()).doesNotContain(5);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void ifEachReplicaMissesOtherInstancesEachKeepsItsShare(long seed) {
+		Network network = (replica, instance, time, chance) -> {
+			boolean isDead = instance == 7 && time >= 2 * MINUTE;
+			return (instance % 4 == replica || isDead) ? Outcome.REFUSED : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 2, 0, network).runUntil(3 * MINUTE);
+		CheckSimulation preview8 = new CheckSimulation(seed, INSTANCES, 2, 2, network).runUntil(3 * MINUTE);
+		assertThat(today.aside()).containsExactly(0, 1);
+		assertThat(today.down()).contains(7).isEqualTo(preview8.down());
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void besideAnOlderReplicaEveryInstanceIsChecked(long seed) {
+		Network network = (replica, instance, time, chance) -> {
+			return (replica == 0 || time >= MINUTE) ? Outcome.REFUSED : Outcome.PASSES;
+		};
+		CheckSimulation three = new CheckSimulation(seed, INSTANCES, 3, 1, network).runUntil(MINUTE - SECOND);
+		assertThat(three.aside()).containsExactly(0);
+		assertThat(three.down()).isEmpty();
+		assertThat(three.runUntil(MINUTE + TWO_INTERVALS).down()).hasSize(INSTANCES);
+		CheckSimulation two = new CheckSimulation(seed, INSTANCES, 2, 1, network).runUntil(MINUTE + TWO_INTERVALS);
+		assertThat(two.down()).hasSize(INSTANCES);
+		assertThat(two.everAside()).isEmpty();
+		assertThat(two.writes()).isZero();
+	}
+
+	@Test
+	void instancesThatAcceptConnectionsCostNothing() {
+		Network network = (replica, instance, time, chance) -> {
+			return (chance < 0.5) ? Outcome.FAILS_AFTER_CONNECTING : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(1, INSTANCES, 3, 0, network).runUntil(2 * MINUTE);
+		assertThat(List.of(today.sampleCalls(), today.writes())).containsOnly(0);
+	}
+
+	@Test
+	void theCallsForADeadRackDoNotGrowWithItsSize() {
+		long rounds = MINUTE / StepAsideRule.ROUND.toMillis();
+		IntStream.of(400, 4_000).forEach((instances) -> {
+			CheckSimulation today = new CheckSimulation(1, instances, 2, 0,
+					(replica, instance, time, chance) -> Outcome.REFUSED);
+			assertThat((long) today.runUntil(MINUTE).sampleCalls()).isBetween(1L,
+					2 * rounds * StepAsideRule.SAMPLE_SIZE);
+		});
+	}
+
+	@Test
+	void anInstanceThatStaysDeadIsTriedLessAndLessOften() {
+		CheckSimulation today = new CheckSimulation(1, 1, 2, 0, (replica, instance, time, chance) -> Outcome.REFUSED);
+		int earlyWrites = today.runUntil(30 * MINUTE).writes();
+		assertThat(today.runUntil(90 * MINUTE).writes() - earlyWrites).isBetween(20, 24);
+	}
+
+	private static int ownerOf(int instance, long seed, int replicas) {
+		return new CheckSimulation(seed, 0, replicas, 0, (replica, any, time, chance) -> Outcome.PASSES)
+			.ownerOf(instance);
+	}
+
+}
