@@ -1,7 +1,6 @@
 package io.roster.discovery.spring.registration;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -128,21 +127,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		added.instance = instance;
 		this.address.watchForChanges(instance.getAddress(), this::reconcileAll);
 		reconcile(added);
-	}
-
-	/**
-	 * Returns whether the instance is registered, and its map of metadata has a change
-	 * that the registration lacks. A refresh changes both, in no defined order.
-	 */
-	synchronized boolean hasUnpublishedMetadata(ServiceInstance<ZookeeperInstance> instance) {
-		AddedInstance added = this.instances.get(instance.getId());
-		return added != null && added.registration != null && !added.publishedMetadata.equals(metadataOf(instance))
-				&& !currentData(added).equals(added.registration.data());
-	}
-
-	static Map<String, String> metadataOf(ServiceInstance<ZookeeperInstance> instance) {
-		ZookeeperInstance payload = instance.getPayload();
-		return (payload != null && payload.getMetadata() != null) ? payload.getMetadata() : Map.of();
 	}
 
 	/**
@@ -368,7 +352,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 			return;
 		}
 		InstanceData effective = currentData(added);
-		added.publishedMetadata = new HashMap<>(metadataOf(added.instance));
 		if (added.registration == null) {
 			added.registration = this.registrar.register(Lanes.registeredName(added.instance.getName(), this.lane),
 					effective, options(added.instance));
@@ -435,8 +418,6 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		private ServiceInstance<ZookeeperInstance> instance;
 
 		private @Nullable Registration registration;
-
-		private Map<String, String> publishedMetadata = Map.of();
 
 		AddedInstance(ServiceInstance<ZookeeperInstance> instance, @Nullable Integer localPort) {
 			this.instance = instance;

@@ -119,7 +119,11 @@ final class OwnInstanceData {
 	}
 
 	private Map<String, String> buildMetadata(ServiceInstance<ZookeeperInstance> instance) {
-		Map<String, String> metadata = new HashMap<>(ApplicationRegistration.metadataOf(instance));
+		ZookeeperInstance payload = instance.getPayload();
+		Map<String, String> metadata = new HashMap<>();
+		if (payload != null && payload.getMetadata() != null) {
+			metadata.putAll(payload.getMetadata());
+		}
 		Map<String, String> configured = readConfiguredMetadata();
 		Set<String> keys = new HashSet<>(this.configuredAtStart.keySet());
 		keys.addAll(configured.keySet());

@@ -10,9 +10,6 @@ import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceR
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistrationAutoConfiguration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperRegistration;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperServiceRegistry;
-import org.springframework.context.ApplicationContext;
-import org.springframework.context.ApplicationContextAware;
-import org.springframework.context.ConfigurableApplicationContext;
 
 /**
  * Adapts the beans with which Spring Cloud ZooKeeper registers an application.
@@ -28,20 +25,11 @@ import org.springframework.context.ConfigurableApplicationContext;
  * server has started.</li>
  * </ul>
  */
-final class SpringCloudRegistrationBeans
-		implements BeanFactoryPostProcessor, BeanPostProcessor, ApplicationContextAware {
+final class SpringCloudRegistrationBeans implements BeanFactoryPostProcessor, BeanPostProcessor {
 
 	private static final String REGISTRATION_BEAN = "serviceInstanceRegistration";
 
-	@SuppressWarnings("NullAway.Init") // Spring sets it before any other callback
-	private ConfigurableApplicationContext context;
-
 	private boolean usesDefaultRegistration;
-
-	@Override
-	public void setApplicationContext(ApplicationContext context) {
-		this.context = (ConfigurableApplicationContext) context;
-	}
 
 	/**
 	 * Marks Spring Cloud ZooKeeper's auto-registration, registry and registration beans
@@ -63,19 +51,16 @@ final class SpringCloudRegistrationBeans
 	}
 
 	/**
-	 * Makes Spring Cloud ZooKeeper's own registration bean build its description, and
-	 * watches the metadata. A bean of the application is left unchanged, because it may
-	 * already have a port.
+	 * Makes Spring Cloud ZooKeeper's own registration bean build its description. A bean
+	 * of the application is left unchanged, because it may already have a port.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
 		boolean isDefault = this.usesDefaultRegistration && beanName.equals(REGISTRATION_BEAN);
-		if (isDefault && bean instanceof ZookeeperRegistration registration) {
-			if (registration.getServiceInstance().getPort() == null) {
-				// Spring Cloud replaces this port with that of the web server.
-				registration.setPort(0);
-			}
-			new LateMetadataWarning(this.context, registration).watch();
+		if (isDefault && bean instanceof ZookeeperRegistration registration
+				&& registration.getServiceInstance().getPort() == null) {
+			// Spring Cloud replaces this port with that of the web server.
+			registration.setPort(0);
 		}
 		return bean;
 	}

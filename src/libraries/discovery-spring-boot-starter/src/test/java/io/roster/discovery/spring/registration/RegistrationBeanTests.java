@@ -1,6 +1,5 @@
 package io.roster.discovery.spring.registration;
 
-import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
@@ -8,13 +7,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.SpringApplication;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.discovery.event.InstancePreRegisteredEvent;
@@ -32,13 +28,10 @@ import static org.awaitility.Awaitility.await;
 /**
  * An application that describes its instance through Spring Cloud's registration bean.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class RegistrationBeanTests {
 
-	private static final String ERROR = "The metadata of labelled was changed after its registration";
-
 	@Test
-	void labelsAreRegisteredUntilTheApplicationIsReadyAndALaterChangeIsPublishedOrReported(CapturedOutput output) {
+	void labelsAreRegisteredUntilTheApplicationIsReadyAndALaterChangeIsPublishedByRegister() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				ConfigurableApplicationContext context = labellingApplication(ensemble).run()) {
 			awaitMetadata(context, Map.of("team", "shop", "bean", "1", "event", "2", "runner", "3"));
@@ -50,15 +43,8 @@ class RegistrationBeanTests {
 				.isSameAs(context.getBean(ZookeeperDiscoveryProperties.class).getMetadata());
 			assertThat(SerializationUtils.clone(new AtomicReference<>(metadata(registration))).get())
 				.containsEntry("bean", "1");
-			metadata(registration).put("published", "4");
-			registry.register(registration);
-			awaitMetadata(context, Map.of("published", "4"));
-			await().during(Duration.ofMillis(2200)).until(() -> !output.getAll().contains(ERROR));
-
 			metadata(registration).put("late", "5");
 			metadata(registration).remove("bean");
-			await().untilAsserted(() -> assertThat(output).containsOnlyOnce(ERROR)
-				.contains("ServiceRegistry.register(registration)"));
 			registry.register(registration);
 			awaitMetadata(context, Map.of("late", "5"));
 			assertThat(instance(context).getMetadata()).doesNotContainKey("bean");
