@@ -65,8 +65,7 @@ final class MySqlDialect {
 	 * version in the comment on.
 	 */
 	static String ignoringSnapshot(Connection connection) throws SQLException {
-		// MySQL's driver reports MariaDB 10.11 as "5.5.5-10.11", with the major version
-		// 5.
+		// MySQL's driver reports MariaDB 10.11 as the version "5.5.5-10.11".
 		String version = connection.getMetaData().getDatabaseProductVersion().replace("5.5.5-", "");
 		// Each long-term series of MariaDB got the variable in a patch release.
 		String since = "110402";
@@ -96,8 +95,7 @@ final class MySqlDialect {
 				throw ex;
 			}
 			// The server is older than MySQL 8.0 or MariaDB 10.6. Druid's firewall would
-			// reject a
-			// comment that hides "skip locked" from it.
+			// reject a comment that hides "skip locked" from it.
 			return statement.executeUpdate("delete" + oldRows);
 		}
 	}
