@@ -10,8 +10,6 @@ import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import jakarta.annotation.PreDestroy;
 import lombok.RequiredArgsConstructor;
-import org.apache.zookeeper.Watcher.WatcherType;
-import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
@@ -20,8 +18,8 @@ import org.springframework.stereotype.Component;
  * Manages reference-counted mirrors of the znodes that clients are watching. All readers
  * of a path share one mirror, which is closed when the last reader releases it.
  * <p>
- * The mirrors use a separate session, because a member can only remove a watch for all
- * users of a session. A closed mirror leaves its watch on the member.
+ * The mirrors use a separate session, because a member keeps a removed watch as long as
+ * other users of the same session may need it.
  */
 @Component
 @RequiredArgsConstructor
@@ -55,18 +53,8 @@ class ZnodeMirrors {
 				return new SharedMirror(shared.mirror(), shared.readers() - 1);
 			}
 			shared.mirror().close();
-			removeWatch(path);
 			return null;
 		});
-	}
-
-	private void removeWatch(String path) {
-		ZooKeeper handle = session().currentHandle();
-		if (handle != null) {
-			// Members before 3.9 do not know the persistent types, and log an error.
-			handle.removeAllWatches(path, WatcherType.Any, true, (rc, at, context) -> {
-			}, null);
-		}
 	}
 
 	private Coordination session() {

@@ -50,7 +50,7 @@ final class Chroot {
 	}
 
 	private String connectString() {
-		return this.coordination.client().getZookeeperClient().getCurrentConnectionString();
+		return this.coordination.internalClient().getZookeeperClient().getCurrentConnectionString();
 	}
 
 	/**
@@ -62,7 +62,7 @@ final class Chroot {
 		if (path().isEmpty()) {
 			return;
 		}
-		ZooKeeper handle = this.coordination.currentHandle();
+		ZooKeeper handle = this.coordination.internalHandle();
 		if (handle != null) {
 			handle.exists("/", false, (rc, path, context, stat) -> {
 				if (Code.get(rc) == Code.NONODE) {

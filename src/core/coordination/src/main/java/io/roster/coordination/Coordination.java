@@ -61,6 +61,9 @@ public final class Coordination implements AutoCloseable {
 
 	private final boolean ownsClient;
 
+	/** Whether code outside of this package may have set watches with the client. */
+	private volatile boolean clientIsShared;
+
 	private final CoordinationOptions options;
 
 	private final Set<SubtreeMirror> mirrors = ConcurrentHashMap.newKeySet();
@@ -90,6 +93,7 @@ public final class Coordination implements AutoCloseable {
 	private Coordination(CuratorFramework client, boolean ownsClient, CoordinationOptions options) {
 		this.client = client;
 		this.ownsClient = ownsClient;
+		this.clientIsShared = !ownsClient;
 		this.options = options;
 		this.log = new ConnectionLog(options.ticker(), () -> client.getZookeeperClient().getCurrentConnectionString());
 		this.chroot = new Chroot(this);
@@ -199,6 +203,14 @@ public final class Coordination implements AutoCloseable {
 	 * @return the client
 	 */
 	public CuratorFramework client() {
+		this.clientIsShared = true;
+		return this.client;
+	}
+
+	/**
+	 * Returns the client for a use that sets no watches.
+	 */
+	CuratorFramework internalClient() {
 		return this.client;
 	}
 
@@ -284,7 +296,7 @@ public final class Coordination implements AutoCloseable {
 	 * @return the session id, or empty while disconnected
 	 */
 	public OptionalLong sessionId() {
-		ZooKeeper handle = currentHandle();
+		ZooKeeper handle = internalHandle();
 		if (handle == null || !handle.getState().isConnected()) {
 			return OptionalLong.empty();
 		}
@@ -431,15 +443,22 @@ public final class Coordination implements AutoCloseable {
 		this.mirrors.remove(mirror);
 	}
 
+	/**
+	 * Returns whether the program or an open mirror may be watching a path.
+	 */
+	boolean mayWatch(String path) {
+		return this.clientIsShared || this.mirrors.stream().anyMatch((mirror) -> mirror.mayWatch(path));
+	}
+
 	private void attach(SubtreeMirror mirror) {
-		ZooKeeper handle = currentHandle();
+		ZooKeeper handle = internalHandle();
 		if (handle != null) {
 			mirror.attach(handle);
 		}
 	}
 
 	private void tick() {
-		ZooKeeper handle = currentHandle();
+		ZooKeeper handle = internalHandle();
 		try {
 			this.connectionCheck.tick();
 			this.loginCheck.check(handle);
@@ -482,6 +501,14 @@ public final class Coordination implements AutoCloseable {
 	 * one
 	 */
 	public @Nullable ZooKeeper currentHandle() {
+		this.clientIsShared = true;
+		return internalHandle();
+	}
+
+	/**
+	 * Returns the current handle for a mirror, or for a use that sets no watches.
+	 */
+	@Nullable ZooKeeper internalHandle() {
 		if (this.client.getState() != CuratorFrameworkState.STARTED) {
 			return null;
 		}

@@ -78,7 +78,7 @@ record ListMeasurement(Outcome outcome, int bytes) {
 		long largerBuffer = Math.min((long) buffer * BUFFER_FACTOR, Integer.MAX_VALUE);
 		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Long.toString(largerBuffer));
 		config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Long.toString(REQUEST_TIMEOUT.toMillis()));
-		String connectString = coordination.client().getZookeeperClient().getCurrentConnectionString();
+		String connectString = coordination.internalClient().getZookeeperClient().getCurrentConnectionString();
 		return Coordination.buildClient(CuratorFrameworkFactory.builder().zkClientConfig(config), connectString,
 				TIMEOUT, coordination.access(), coordination.tls());
 	}

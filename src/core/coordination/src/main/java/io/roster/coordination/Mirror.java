@@ -192,7 +192,8 @@ public interface Mirror extends AutoCloseable {
 	 * runs to completion, and no further events are delivered. Further calls have no
 	 * effect.
 	 * <p>
-	 * Other watches of the client are not affected. The server therefore keeps sending
+	 * Other watches of the client are not affected. So if the program has passed in or
+	 * obtained the {@linkplain Coordination#client() client}, the server keeps sending
 	 * the subtree's events until the connection ends, and the client drops them.
 	 */
 	@Override

@@ -146,6 +146,14 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	/**
+	 * Returns whether this mirror may have a watch whose path is exactly the given path.
+	 */
+	boolean mayWatch(String path) {
+		boolean watchesBelowRoot = this.options.watchesParts() || this.options.ownSessionOnly();
+		return path.equals(root()) || (watchesBelowRoot && Paths.isBelow(root(), path));
+	}
+
+	/**
 	 * Returns whether {@link #announceOwnNodes()} has ever been called on this mirror.
 	 */
 	boolean getsAnnouncements() {
@@ -191,7 +199,7 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public boolean connected() {
-		return this.coordination.client().getZookeeperClient().isConnected();
+		return this.coordination.internalClient().getZookeeperClient().isConnected();
 	}
 
 	@Override

@@ -54,6 +54,7 @@ class WatchRemovalTests {
 			assertThat(ask("srvr").contains("version: 3.8.")).isEqualTo(old);
 			try (Coordination owner = Coordination.connect("127.0.0.1:" + this.port, Duration.ofSeconds(30))) {
 				assertThat(owner.awaitConnected(BOUND)).isTrue();
+				assertThatAnUnsharedClientLeavesNoWatchOnTheServer(owner);
 				openMirrors(owner, "/owned").forEach(Mirror::close);
 				assertThatTheClientHasNoWatcher(owner);
 				assertThatAWatchOfChildrenSurvives(owner);
@@ -67,6 +68,20 @@ class WatchRemovalTests {
 		}
 		finally {
 			server.destroyForcibly().waitFor();
+		}
+	}
+
+	private void assertThatAnUnsharedClientLeavesNoWatchOnTheServer(Coordination writer) throws Exception {
+		writer.client().create().creatingParentsIfNeeded().forPath("/jobs/a");
+		try (Coordination reader = Coordination.connect("127.0.0.1:" + this.port, Duration.ofSeconds(30))) {
+			Mirror parts = Expect.loaded(reader.mirror("/jobs", MirrorOptions.subtreesOnDemand()));
+			parts.read("a");
+			Expect.soon(() -> assertThat(ask("wchp")).contains("/jobs/a"));
+			Expect.loaded(reader.mirror("/jobs/a", MirrorOptions.withData())).close();
+			Expect.loaded(reader.mirror("/tenant", MirrorOptions.withData())).close();
+			Expect.soon(() -> assertThat(ask("wchp")).contains("/jobs/a").doesNotContain("/tenant"));
+			parts.close();
+			Expect.soon(() -> assertThat(ask("wchp")).isBlank());
 		}
 	}
 
