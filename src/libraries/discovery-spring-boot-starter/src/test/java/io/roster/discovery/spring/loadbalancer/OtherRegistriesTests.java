@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadFactory;
@@ -66,6 +67,8 @@ class OtherRegistriesTests {
 	private static final Duration CACHE_TTL = Duration.ofSeconds(2);
 
 	private static final Map<String, List<ServiceInstance>> OTHER = new ConcurrentHashMap<>();
+
+	private static final Map<String, CompletableFuture<Void>> DELAYS = new ConcurrentHashMap<>();
 
 	private static LocalEnsemble ensemble;
 
@@ -181,6 +184,24 @@ class OtherRegistriesTests {
 	}
 
 	@Test
+	void theInstancesOfARegistryThatHangsStayInTheList() {
+		inRoster("hanging", at(1));
+		inOther("hanging", Map.of(), 3);
+		assertThat(supplied("hanging")).containsOnly(1, 3);
+		CompletableFuture<Void> answer = new CompletableFuture<>();
+		DELAYS.put("hanging", answer);
+		try {
+			List<Integer> next = await().pollDelay(CACHE_TTL.plusMillis(500))
+				.until(() -> supplied("hanging"), Objects::nonNull);
+			assertThat(next).containsOnly(1, 3);
+		}
+		finally {
+			DELAYS.clear();
+			answer.complete(null);
+		}
+	}
+
+	@Test
 	void anAddressInThePropertiesStaysAFallback() {
 		inRoster("unrelated", at(2));
 		inOther("unrelated", Map.of(), 3);
@@ -214,6 +235,7 @@ class OtherRegistriesTests {
 	}
 
 	private static List<ServiceInstance> lookUpInOther(String service) {
+		DELAYS.getOrDefault(service, CompletableFuture.completedFuture(null)).join();
 		return Objects.requireNonNull(OTHER.get(service), "The other registry does not answer");
 	}
 

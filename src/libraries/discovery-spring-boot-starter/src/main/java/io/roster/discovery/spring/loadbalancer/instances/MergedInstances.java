@@ -35,7 +35,9 @@ record MergedInstances(String service, ServiceLookup lookup, OtherRegistries oth
 			if (!isInDirectory()) {
 				return Mono.empty();
 			}
-			return this.others.recent().timeout(maxWait(), Mono.just(List.of())).map(this::merge);
+			return this.others.recent()
+				.timeout(maxWait(), Mono.fromSupplier(this.others::stopWaiting))
+				.map(this::merge);
 		}));
 	}
 
@@ -51,7 +53,7 @@ record MergedInstances(String service, ServiceLookup lookup, OtherRegistries oth
 		}
 		CompletableFuture<List<ServiceInstance>> inOthers = this.others.recent().toFuture();
 		Futures.await(inOthers, maxWait());
-		return merge(inOthers.getNow(List.of()));
+		return merge(inOthers.isDone() ? inOthers.getNow(List.of()) : this.others.stopWaiting());
 	}
 
 	private boolean isInDirectory() {
@@ -59,7 +61,8 @@ record MergedInstances(String service, ServiceLookup lookup, OtherRegistries oth
 	}
 
 	private Duration maxWait() {
-		if (this.directoryFirst && !this.lookup.routable(this.service).isEmpty()) {
+		boolean directorySuffices = this.directoryFirst && !this.lookup.routable(this.service).isEmpty();
+		if (directorySuffices || this.others.hasUsableResult()) {
 			return MAX_WAIT;
 		}
 		// The query's own timeout comes first, because it yields the last result.

@@ -59,6 +59,8 @@ public final class OtherRegistries {
 	/** Whether the last result is from before a pause in the use of {@link #recent()}. */
 	private volatile boolean outdated = true;
 
+	private volatile boolean answered;
+
 	private volatile boolean failing;
 
 	/**
@@ -87,6 +89,7 @@ public final class OtherRegistries {
 		this.instances = query.subscribeOn(Schedulers.boundedElastic()).timeout(QUERY_TIMEOUT).doOnNext((answer) -> {
 			this.lastResult = answer;
 			this.lastResultNanos = System.nanoTime();
+			this.answered = true;
 			this.outdated = false;
 			this.failing = false;
 		}).onErrorResume((failure) -> {
@@ -158,6 +161,30 @@ public final class OtherRegistries {
 		return Mono.just(this.lastResult);
 	}
 
+	/**
+	 * Returns whether a result is at hand that can stand in for a late response.
+	 */
+	boolean hasUsableResult() {
+		return this.answered && !isOld();
+	}
+
+	/**
+	 * Returns the instances to use in place of a late response to {@link #recent()}. If
+	 * there is a usable result, the next calls do not wait for that response again.
+	 */
+	List<ServiceInstance> stopWaiting() {
+		if (!hasUsableResult()) {
+			return List.of();
+		}
+		this.lastUseNanos = System.nanoTime();
+		this.outdated = false;
+		return this.lastResult;
+	}
+
+	private boolean isOld() {
+		return System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
+	}
+
 	List<ServiceInstance> merge(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
 		if (others.isEmpty()) {
 			return routable;
@@ -198,7 +225,7 @@ public final class OtherRegistries {
 
 	/** Discards an old result, because other programs may use its addresses by now. */
 	private List<ServiceInstance> getLastAndRefresh() {
-		boolean old = !this.failing && System.nanoTime() - this.lastResultNanos > MAX_RESULT_AGE_NANOS;
+		boolean old = !this.failing && isOld();
 		Disposable unused = this.instances.subscribe();
 		return old ? List.of() : this.lastResult;
 	}
