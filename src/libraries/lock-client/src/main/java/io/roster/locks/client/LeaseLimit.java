@@ -23,12 +23,26 @@ public final class LeaseLimit {
 	 * service rejects any duration. Blocks for at most a few seconds.
 	 * @param client the lock client to use
 	 * @param duration the lease duration to check
-	 * @return the explanation of the lock service, or empty if it accepts the duration
+	 * @return the explanation of the lock service, or empty if it accepts the duration or
+	 * the client was closed meanwhile
 	 * @throws LockException if the result is unknown, because a request fails or the zero
 	 * duration is rejected too
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static Optional<String> findViolation(LockClient client, Duration duration) throws InterruptedException {
+		try {
+			return ask(client, duration);
+		}
+		catch (LockException ex) {
+			if (client.isClosed()) {
+				// A short job has ended before the answer, and takes no more locks.
+				return Optional.empty();
+			}
+			throw ex;
+		}
+	}
+
+	private static Optional<String> ask(LockClient client, Duration duration) throws InterruptedException {
 		ServiceResponse response = renewUnknownLease(client, duration);
 		if (response.status() == ServiceResponse.GONE) {
 			return Optional.empty();

@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -165,6 +166,10 @@ final class ReturnedWork {
 	}
 
 	private static boolean hasWorkLeft(Object content) {
+		if (content instanceof CompletableFuture<?> stage) {
+			// A minimal stage does not support isDone().
+			return !stage.toCompletableFuture().isDone();
+		}
 		if (content instanceof Future<?> future) {
 			return !future.isDone();
 		}
