@@ -5,6 +5,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.roster.coordination.thread.ApplicationClassLoader;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -70,6 +71,9 @@ final class MirrorListeners {
 
 		private final MirrorListener listener;
 
+		/** ZooKeeper's event thread has the loader of whoever created the session. */
+		private final ClassLoader classLoader = ApplicationClassLoader.find();
+
 		private volatile boolean unsubscribed;
 
 		Entry(MirrorListener listener) {
@@ -83,12 +87,24 @@ final class MirrorListeners {
 			if (this.unsubscribed) {
 				return;
 			}
+			Thread thread = Thread.currentThread();
+			ClassLoader original = thread.getContextClassLoader();
 			try {
+				useClassLoader(thread, this.classLoader);
 				this.listener.onEvent(event);
 			}
 			catch (RuntimeException | Error ex) {
 				logger.error("The mirror's listener {} failed on {}", this.listener, event.getClass().getSimpleName(),
 						ex);
+			}
+			finally {
+				useClassLoader(thread, original);
+			}
+		}
+
+		private static void useClassLoader(Thread thread, ClassLoader classLoader) {
+			if (thread.getContextClassLoader() != classLoader) {
+				thread.setContextClassLoader(classLoader);
 			}
 		}
 

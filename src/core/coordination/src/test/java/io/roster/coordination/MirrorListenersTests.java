@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -60,6 +61,21 @@ class MirrorListenersTests {
 		mirror.subscribe(recorder);
 		Expect.soon(() -> assertThat(recorder.words()).containsExactly("+" + this.root, "+" + this.root + "/a"));
 		assertThat(recorder.events()).singleElement().isInstanceOf(MirrorEvent.Synced.class);
+	}
+
+	@Test
+	void aListenerHasTheClassLoaderOfItsSubscriber() throws Exception {
+		Mirror mirror = loaded();
+		List<ClassLoader> seen = new CopyOnWriteArrayList<>();
+		MirrorListener listener = (event) -> seen.add(Thread.currentThread().getContextClassLoader());
+		ClassLoader application = new ClassLoader(getClass().getClassLoader()) {
+		};
+		Thread subscriber = new Thread(() -> mirror.subscribe(listener));
+		subscriber.setContextClassLoader(application);
+		subscriber.start();
+		Expect.soon(() -> assertThat(seen).hasSize(1));
+		writer.create().forPath(this.root + "/a");
+		Expect.soon(() -> assertThat(seen).containsExactly(application, application));
 	}
 
 	@Test

@@ -1,12 +1,13 @@
 package io.roster.discovery;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
+import io.roster.coordination.thread.Timeouts;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.api.BackgroundCallback;
 import org.apache.curator.framework.state.ConnectionState;
@@ -213,7 +214,7 @@ public final class ReportNode {
 	 */
 	private void retryLater() {
 		if (this.retry.isDone()) {
-			this.retry = new CompletableFuture<Boolean>().completeOnTimeout(true, RETRY_MINUTES, TimeUnit.MINUTES);
+			this.retry = Timeouts.completeAfter(Duration.ofMinutes(RETRY_MINUTES), new CompletableFuture<>(), true);
 			CompletableFuture<Void> unused = this.retry.thenAccept(this::republishIf);
 		}
 	}

@@ -175,6 +175,20 @@ class ArchitectureTests {
 			.check(product);
 	}
 
+	/** The JDK's timer thread would keep the class loader of an undeployed WAR. */
+	@Test
+	void librariesDoNotStartTheTimerOfTheJdk() {
+		noClasses().that()
+			.resideInAnyPackage(ROOT + "coordination..", ROOT + "discovery..", ROOT + "config..",
+					ROOT + "locks.client..", ROOT + "locks.spring..", ROOT + "locks.shedlock..")
+			.should()
+			.accessTargetWhere(DescribedPredicate.describe("it is a timeout of CompletableFuture",
+					(access) -> access.getTarget()
+						.getFullName()
+						.matches(".*CompletableFuture\\.(orTimeout|completeOnTimeout|delayedExecutor)\\(.*")))
+			.check(product);
+	}
+
 	@Test
 	void onlyTheNamedClassesUseTheInternalsOfOtherLibraries() {
 		assertThat(product.stream()

@@ -3,7 +3,6 @@ package io.roster.coordination.thread;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.TimeUnit;
 
 /**
  * Utility methods that add a timeout to the future of a multi-step task and unwrap its
@@ -25,7 +24,7 @@ public final class Tasks {
 	 * the task does not complete in time
 	 */
 	public static <T> CompletableFuture<T> withTimeout(CompletableFuture<T> task) {
-		return withCause(task).orTimeout(TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+		return Timeouts.failAfter(TIMEOUT, withCause(task));
 	}
 
 	/**

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 import io.roster.coordination.Subscription;
+import io.roster.coordination.thread.Timeouts;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
@@ -58,7 +58,7 @@ public final class ReserveLookup implements AutoCloseable {
 				// Do not cache a name that Reserves does not watch.
 				return null;
 			}
-			return startedRead.completeOnTimeout(null, FIRST_READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+			return Timeouts.completeAfter(FIRST_READ_TIMEOUT, startedRead, null);
 		});
 		if (read == null || this.directory.stale() || !this.directory.isLoaded(service)) {
 			return Mono.empty();

@@ -5,11 +5,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.coordination.Subscription;
+import io.roster.coordination.thread.Timeouts;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
@@ -95,8 +95,7 @@ public final class ServiceLookup {
 			this.namesReady = CompletableFuture.completedFuture(null);
 		}
 		else {
-			this.namesReady = this.readFromEnsemble.copy()
-				.orTimeout(startupWait.toMillis(), TimeUnit.MILLISECONDS)
+			this.namesReady = Timeouts.failAfter(startupWait, this.readFromEnsemble.copy())
 				.exceptionally((failure) -> handleStartupWaitFailure(failure, client));
 		}
 		EmptyLanes.subscribe(directory, (isEmptyLane) -> {
@@ -181,7 +180,7 @@ public final class ServiceLookup {
 
 	private CompletableFuture<Void> startReading(String service) {
 		CompletableFuture<Void> read = this.directory.read(service);
-		return read.copy().orTimeout(FIRST_READ_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS).exceptionally((failure) -> {
+		return Timeouts.failAfter(FIRST_READ_TIMEOUT, read.copy()).exceptionally((failure) -> {
 			this.timedOutRead = read;
 			return null;
 		});

@@ -1,8 +1,8 @@
 package io.roster.locks.client;
 
 import java.time.Duration;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.SynchronousQueue;
@@ -12,6 +12,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
+import io.roster.locks.client.thread.DaemonThreads;
+import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -21,7 +23,8 @@ import org.slf4j.LoggerFactory;
  * timer thread for deadlines, which must not block, and one thread for listeners, which
  * may block. A few {@link #senders() senders} start the calls that no thread of the
  * application starts, and HTTP exchanges run on the {@link #workers() workers}. All are
- * daemon threads and terminate when idle.
+ * daemon threads, have the class loader of the application that has created the client,
+ * and terminate when idle.
  */
 final class ClientThreads implements Timer, Executor {
 
@@ -48,10 +51,14 @@ final class ClientThreads implements Timer, Executor {
 
 	private final Executor workers;
 
+	private final ThreadFactory otherThreads;
+
+	private final Future<?> timeoutThread = Timeouts.keepThread();
+
 	private volatile @Nullable Thread listenerThread;
 
 	ClientThreads() {
-		this(ClientThreads::daemonThreadFactory);
+		this(DaemonThreads::new);
 	}
 
 	/**
@@ -68,6 +75,7 @@ final class ClientThreads implements Timer, Executor {
 				new SynchronousQueue<>(), factories.apply("roster-locks-http"));
 		this.workers = (task) -> runWithRetry(() -> pool.execute(task));
 		this.listeners.allowCoreThreadTimeOut(true);
+		this.otherThreads = factories.apply("roster-locks");
 	}
 
 	/**
@@ -96,12 +104,13 @@ final class ClientThreads implements Timer, Executor {
 		return (Thread.currentThread() == this.listenerThread) ? this.senders : Runnable::run;
 	}
 
-	private static ThreadFactory daemonThreadFactory(String name) {
-		return (task) -> {
-			Thread thread = new Thread(task, name);
-			thread.setDaemon(true);
-			return thread;
-		};
+	/**
+	 * Creates a thread with the same class loader as the other threads of this client.
+	 */
+	Thread newThread(String name, Runnable task) {
+		Thread thread = this.otherThreads.newThread(task);
+		thread.setName(name);
+		return thread;
 	}
 
 	/**
@@ -114,8 +123,7 @@ final class ClientThreads implements Timer, Executor {
 			action.run();
 		}
 		catch (OutOfMemoryError ex) {
-			CompletableFuture.delayedExecutor(RETRY_MS, TimeUnit.MILLISECONDS, Runnable::run)
-				.execute(() -> runWithRetry(action));
+			Timeouts.delayed(Duration.ofMillis(RETRY_MS), Runnable::run).execute(() -> runWithRetry(action));
 		}
 	}
 
@@ -153,6 +161,7 @@ final class ClientThreads implements Timer, Executor {
 	void close() {
 		this.timer.pool.shutdown();
 		this.listeners.shutdown();
+		this.timeoutThread.cancel(false);
 	}
 
 	/**

@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
@@ -20,6 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
+import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -216,8 +216,7 @@ final class Connection implements WebSocket.Listener {
 	}
 
 	private void runAfterInterval(Runnable task) {
-		CompletableFuture.delayedExecutor(TIMEOUT_CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, this.executor)
-			.execute(task);
+		Timeouts.delayed(TIMEOUT_CHECK_INTERVAL, this.executor).execute(task);
 	}
 
 	private void checkTimeouts() {

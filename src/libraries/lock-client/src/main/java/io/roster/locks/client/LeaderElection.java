@@ -11,6 +11,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.locks.AcquireRequest;
+import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -84,8 +85,7 @@ public final class LeaderElection implements AutoCloseable {
 			.withMaxWait(AcquireOptions.FOREVER)
 			.withMetadata(Map.of(AcquireRequest.STANDBY, "true"));
 		this.listener = listener;
-		this.thread = new Thread(this::run, "roster-leader-" + lock);
-		this.thread.setDaemon(true);
+		this.thread = client.newThread("roster-leader-" + lock, this::run);
 	}
 
 	/**
@@ -202,7 +202,7 @@ public final class LeaderElection implements AutoCloseable {
 	}
 
 	private void pause() {
-		await(new CompletableFuture<Void>().completeOnTimeout(null, RETRY_DELAY.toMillis(), TimeUnit.MILLISECONDS));
+		await(Timeouts.completeAfter(RETRY_DELAY, new CompletableFuture<Void>(), null));
 	}
 
 	/**

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.roster.locks.LockNames;
 import io.roster.locks.Mode;
 import io.roster.locks.OnDeadlock;
+import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -316,8 +317,7 @@ final class LeaseCalls {
 	 * fails.
 	 */
 	CompletableFuture<Void> awaitReleaseAsync(CompletableFuture<?> release) {
-		return release.handle((response, failure) -> true)
-			.completeOnTimeout(false, RELEASE_TIMEOUT.toNanos(), TimeUnit.NANOSECONDS)
+		return Timeouts.completeAfter(RELEASE_TIMEOUT, release.handle((response, failure) -> true), false)
 			.thenRunAsync(() -> {
 				// Dependent stages must not block the thread that reads all responses.
 			}, this.client.workers());

@@ -538,6 +538,10 @@ public final class LockClient implements AutoCloseable {
 		return new IllegalStateException("the lock client is closed");
 	}
 
+	Thread newThread(String name, Runnable task) {
+		return this.threads.newThread(name, task);
+	}
+
 	boolean isClosed() {
 		return this.closed.get();
 	}

@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -21,6 +20,7 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
+import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -226,13 +226,12 @@ final class ReplicaEndpoint {
 
 	private void scheduleAnnouncement() {
 		int coveredRequests = this.announcementRequests.get();
-		CompletableFuture.delayedExecutor(ANNOUNCEMENT_DELAY.toMillis(), TimeUnit.MILLISECONDS, this.context.executor)
-			.execute(() -> {
-				this.context.announceLocks.run();
-				if (!this.announcementRequests.compareAndSet(coveredRequests, 0)) {
-					scheduleAnnouncement();
-				}
-			});
+		Timeouts.delayed(ANNOUNCEMENT_DELAY, this.context.executor).execute(() -> {
+			this.context.announceLocks.run();
+			if (!this.announcementRequests.compareAndSet(coveredRequests, 0)) {
+				scheduleAnnouncement();
+			}
+		});
 	}
 
 	private boolean isConnected() {
@@ -278,8 +277,7 @@ final class ReplicaEndpoint {
 		boolean needsConnection = this.connection.isDone() && !usable;
 		if (needsConnection && this.webSocketClient != null && !isConnectingSuspended()) {
 			this.connection = open(this.webSocketClient.newWebSocketBuilder(), authorization);
-			this.connectionOrTimeout = this.connection.copy()
-				.completeOnTimeout(null, MAX_CONNECTION_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+			this.connectionOrTimeout = Timeouts.completeAfter(MAX_CONNECTION_WAIT, this.connection.copy(), null);
 			CompletableFuture<?> unused = this.connection.thenAccept((open) -> announceLocksIfConnected());
 		}
 		return this.connection.isDone() ? this.connection : this.connectionOrTimeout;
@@ -359,8 +357,7 @@ final class ReplicaEndpoint {
 			httpRequest.header("Authorization", authorization);
 		}
 		long sentAt = this.context.ticker.getAsLong();
-		CompletableFuture<ServiceResponse> answer = new CompletableFuture<ServiceResponse>()
-			.orTimeout(request.timeout().toMillis(), TimeUnit.MILLISECONDS);
+		CompletableFuture<ServiceResponse> answer = Timeouts.failAfter(request.timeout(), new CompletableFuture<>());
 		HttpPool pool = this.context.http;
 		long responsesBefore = pool.responses();
 		CompletableFuture<?> exchange = pool.client()

@@ -11,13 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -258,9 +258,7 @@ final class Replicas {
 		if (this.ticker.getAsLong() + pause.toNanos() - attempt.giveUpAt >= 0) {
 			return false;
 		}
-		Executor delayedExecutor = CompletableFuture.delayedExecutor(pause.toNanos(), TimeUnit.NANOSECONDS,
-				this.executor);
-		delayedExecutor
+		Timeouts.delayed(pause, this.executor)
 			.execute(() -> runAttempt(new Attempt(attempt.call, attempt.giveUpAt, attempt.number + 1, attempt.result)));
 		return true;
 	}

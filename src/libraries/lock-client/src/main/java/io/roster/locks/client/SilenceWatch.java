@@ -6,11 +6,12 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+
+import io.roster.locks.client.thread.Timeouts;
 
 /**
  * Ends the calls at a replica that accepts connections but does not answer, such as a
@@ -87,8 +88,7 @@ final class SilenceWatch {
 	}
 
 	private void scheduleCheck(long signsOfLife, int number) {
-		CompletableFuture.delayedExecutor(CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS, this.executor)
-			.execute(() -> check(signsOfLife, number));
+		Timeouts.delayed(CHECK_INTERVAL, this.executor).execute(() -> check(signsOfLife, number));
 	}
 
 	private void check(long signsOfLife, int number) {

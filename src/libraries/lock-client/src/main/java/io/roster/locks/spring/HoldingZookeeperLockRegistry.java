@@ -13,6 +13,7 @@ import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 
 import io.roster.locks.LockNames;
+import io.roster.locks.client.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.framework.state.ConnectionStateListener;
@@ -23,7 +24,6 @@ import org.slf4j.LoggerFactory;
 import org.springframework.core.task.AsyncTaskExecutor;
 import org.springframework.core.task.support.TaskExecutorAdapter;
 import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * A {@link ZookeeperLockRegistry} whose holds end with their session, and that notifies
@@ -44,7 +44,7 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 
 	// Listeners may block, and Curator's thread must stay free to expire the session.
 	private final Executor listenerThread = new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS,
-			new LinkedBlockingQueue<>(), daemonThreads("roster-lock-registry-listener-"));
+			new LinkedBlockingQueue<>(), new DaemonThreads("roster-lock-registry-listener"));
 
 	private volatile AsyncTaskExecutor executor = createExecutor();
 
@@ -65,13 +65,7 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 	// Never shut down: idle threads end, and holders may outlive the registry.
 	private static AsyncTaskExecutor createExecutor() {
 		return new TaskExecutorAdapter(new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS,
-				new SynchronousQueue<>(), daemonThreads("roster-lock-registry-")));
-	}
-
-	private static CustomizableThreadFactory daemonThreads(String prefix) {
-		CustomizableThreadFactory threads = new CustomizableThreadFactory(prefix);
-		threads.setDaemon(true);
-		return threads;
+				new SynchronousQueue<>(), new DaemonThreads("roster-lock-registry")));
 	}
 
 	@Override

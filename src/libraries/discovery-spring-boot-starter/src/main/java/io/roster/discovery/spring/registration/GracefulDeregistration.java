@@ -2,8 +2,8 @@ package io.roster.discovery.spring.registration;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
+import io.roster.coordination.thread.Timeouts;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
 import io.roster.discovery.spring.support.Futures;
 import org.slf4j.Logger;
@@ -162,8 +162,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	}
 
 	private CompletableFuture<Void> startGracePeriod(boolean confirmed) {
-		long delayMillis = confirmed ? this.gracePeriod.toMillis() : 0;
-		return new CompletableFuture<Void>().completeOnTimeout(null, delayMillis, TimeUnit.MILLISECONDS);
+		return Timeouts.completeAfter(confirmed ? this.gracePeriod : Duration.ZERO, new CompletableFuture<>(), null);
 	}
 
 	/**
@@ -171,13 +170,13 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 * a restart.
 	 */
 	private CompletableFuture<Boolean> deregisterFromRoster() {
-		return this.registration.deregisterAll().exceptionally((failure) -> {
+		CompletableFuture<Boolean> confirmed = this.registration.deregisterAll().exceptionally((failure) -> {
 			logger.warn("Stops while still registered: {}. The instance leaves the lists when its session ends",
 					NestedExceptionUtils.getMostSpecificCause(failure).getMessage());
 			return false;
-		})
-			// Roster's own timeout fires first, unless its thread is closing the context.
-			.completeOnTimeout(false, TIMEOUT_SECONDS + 1, TimeUnit.SECONDS);
+		});
+		// Roster's own timeout fires first, unless its thread is closing the context.
+		return Timeouts.completeAfter(Duration.ofSeconds(TIMEOUT_SECONDS + 1), confirmed, false);
 	}
 
 	private CompletableFuture<Boolean> deregisterFromOtherRegistries() {
@@ -197,8 +196,9 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 		}
 		boolean registered = registration.isRunning();
 		// Use a dedicated thread, because stop() blocks.
-		return CompletableFuture.runAsync(registration::stop, (task) -> new Thread(task, "roster-deregister").start())
-			.orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
+		CompletableFuture<Void> stopped = CompletableFuture.runAsync(registration::stop,
+				(task) -> new Thread(task, "roster-deregister").start());
+		return Timeouts.failAfter(Duration.ofSeconds(TIMEOUT_SECONDS), stopped)
 			.thenApply((done) -> registered)
 			.exceptionally((failure) -> {
 				logger.warn("{} has not deregistered this application: its registry may still list it",

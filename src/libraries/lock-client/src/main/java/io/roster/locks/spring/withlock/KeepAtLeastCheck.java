@@ -5,6 +5,7 @@ import java.time.Duration;
 import io.roster.locks.client.LeaseLimit;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
+import io.roster.locks.client.thread.DaemonThreads;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,8 @@ final class KeepAtLeastCheck {
 	static void start(LockedMethod method, BeanFactory beans) {
 		if (method.keepAtLeast().compareTo(DEFAULT_MAX_TTL) > 0) {
 			LockClient client = beans.getBean(LockClient.class);
-			Workers.POOL.execute(() -> Warnings.check(() -> check(method, client)));
+			new DaemonThreads("roster-locks-check").newThread(() -> Warnings.check(() -> check(method, client)))
+				.start();
 		}
 	}
 

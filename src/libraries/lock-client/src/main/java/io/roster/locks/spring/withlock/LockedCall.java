@@ -13,7 +13,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
@@ -26,6 +25,7 @@ import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.client.LockUnavailableException;
+import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.SkippedOccurrences.Reason;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -311,8 +311,8 @@ public final class LockedCall {
 		}
 		// Continue on another thread, or all calls of a long queue would run on one
 		// stack.
-		return turn.orTimeout(maxWait.toNanos(), TimeUnit.NANOSECONDS)
-			.handleAsync((result, timeout) -> timeout == null, Workers.POOL);
+		return Timeouts.failAfter(maxWait, turn)
+			.handleAsync((result, timeout) -> timeout == null, this.runningCalls.workers);
 	}
 
 	/**

@@ -11,11 +11,11 @@ import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
+import io.roster.locks.client.thread.DaemonThreads;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 
 /**
  * A wrapper around the runnable of a scheduled {@code @WithLock} method. Creates an
@@ -50,9 +50,8 @@ final class LockedTask implements SchedulingAwareRunnable {
 		this.work = work;
 		this.dueTimes = dueTimes;
 		this.scheduler = scheduler;
-		CustomizableThreadFactory threads = new CustomizableThreadFactory("roster-task-claims-");
-		threads.setDaemon(true);
-		this.claimExecutor = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), threads);
+		this.claimExecutor = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+				new DaemonThreads("roster-task-claims"));
 	}
 
 	/**

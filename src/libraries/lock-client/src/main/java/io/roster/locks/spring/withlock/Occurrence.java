@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import io.roster.locks.Mode;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.TaskClaims;
+import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.SkippedOccurrences.Reason;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -194,7 +195,7 @@ final class Occurrence {
 	void postpone(Throwable cause) {
 		log.warn("Task {} is postponed: {}", target().method(), cause.getMessage());
 		// The pause prevents a busy loop if only the requests for the lock fail.
-		resumeAfter(startDecision(CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, this.task.claimExecutor)));
+		resumeAfter(startDecision(Timeouts.delayed(Duration.ofSeconds(1), this.task.claimExecutor)));
 	}
 
 	private void resumeAfter(CompletableFuture<Boolean> pending) {

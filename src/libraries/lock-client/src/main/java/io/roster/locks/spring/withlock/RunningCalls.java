@@ -4,10 +4,15 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.SynchronousQueue;
+import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.thread.DaemonThreads;
+import io.roster.locks.client.thread.Timeouts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,6 +28,10 @@ public final class RunningCalls implements AutoCloseable {
 	private static final Duration SHUTDOWN_TIMEOUT = Duration.ofSeconds(10);
 
 	final LockClient client;
+
+	/** Unlike in the common pool, a task never waits for the tasks of the application. */
+	final Executor workers = new ThreadPoolExecutor(0, Integer.MAX_VALUE, 10, TimeUnit.SECONDS,
+			new SynchronousQueue<>(), new DaemonThreads("roster-locks-worker"));
 
 	private final Set<CountedLock> heldLocks = ConcurrentHashMap.newKeySet();
 
@@ -65,7 +74,7 @@ public final class RunningCalls implements AutoCloseable {
 		CompletableFuture<?>[] releases = this.heldLocks.stream()
 			.map((countedLock) -> countedLock.ended)
 			.toArray(CompletableFuture<?>[]::new);
-		CompletableFuture.allOf(releases).completeOnTimeout(null, limit.toMillis(), TimeUnit.MILLISECONDS).join();
+		Timeouts.completeAfter(limit, CompletableFuture.allOf(releases), null).join();
 	}
 
 	/**
