@@ -25,6 +25,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
 import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
@@ -34,6 +35,7 @@ import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcesso
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.logging.DeferredLogFactory;
+import org.springframework.cloud.bootstrap.BootstrapApplicationListener;
 import org.springframework.cloud.zookeeper.CuratorFactory;
 import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.cloud.zookeeper.ZookeeperProperties;
@@ -174,10 +176,30 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			client.close();
 			throw ex;
 		}
+		if (environment.getPropertySources().contains(BootstrapApplicationListener.BOOTSTRAP_PROPERTY_SOURCE_NAME)) {
+			mirrors.coordination().close();
+			prepareBootstrapContext(environment.getPropertySources(), imports, config, client);
+			return;
+		}
 		exposeToContext(client, imports);
 		this.bootstrap.addCloseListener((event) -> {
 			ConfigUpdates updates = new ConfigUpdates(event.getApplicationContext(), config, mirrors, check);
 			this.bootstrap.register(ConfigUpdates.class, InstanceSupplier.of(updates));
+		});
+	}
+
+	/**
+	 * Spring Cloud's bootstrap context gets only a copy of the values. The application
+	 * inherits {@code spring.config.import} from it, and follows and reports the changes.
+	 */
+	private void prepareBootstrapContext(MutablePropertySources sources, List<PendingImport> imports,
+			ConfigState config, CuratorFramework client) {
+		imports
+			.forEach((pending) -> sources.replace(pending.getName(), config.values().copyOfSource(pending.getName())));
+		this.bootstrap.addCloseListener((event) -> {
+			registerClientBean(event.getApplicationContext(), client);
+			ConfigurableListableBeanFactory beans = event.getApplicationContext().getBeanFactory();
+			beans.addBeanPostProcessor(new BootstrapLocator.Replacement(beans, client));
 		});
 	}
 

@@ -1,6 +1,8 @@
 package io.roster.config.spring;
 
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -13,24 +15,27 @@ import java.util.stream.Stream;
 import io.roster.config.spring.beans.BeanUses;
 import io.roster.config.spring.beans.RebindableBeans;
 import io.roster.config.spring.beans.Rebinder;
-import io.roster.config.spring.report.PeerReports;
+import io.roster.config.spring.report.ReportPublisher;
 import io.roster.config.spring.report.UsageReport;
 import io.roster.config.spring.startup.StartCheck;
 import io.roster.config.spring.trial.ConfigState;
 import io.roster.config.spring.trial.LogLevels;
+import io.roster.config.spring.values.ImportedValues;
 import io.roster.config.spring.values.PropertyChange;
 import io.roster.config.spring.values.PropertyReader;
 import io.roster.config.spring.values.StoredValues;
 import io.roster.coordination.thread.DaemonThreads;
-import io.roster.discovery.ReportNode;
+import org.apache.curator.framework.recipes.cache.TreeCacheEvent;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.BeanFactoryInitializer;
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration.RefreshProperties;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
@@ -38,10 +43,12 @@ import org.springframework.cloud.context.scope.refresh.RefreshScopeRefreshedEven
 import org.springframework.cloud.endpoint.event.RefreshEvent;
 import org.springframework.cloud.endpoint.event.RefreshEventListener;
 import org.springframework.cloud.logging.LoggingRebinder;
+import org.springframework.cloud.util.PropertyUtils;
 import org.springframework.cloud.zookeeper.config.ConfigWatcher;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 
 /**
  * Applies configuration changes in ZooKeeper to a running application, one update at a
@@ -63,7 +70,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private final RebindableBeans rebindable;
 
-	private final ReportNode reportNode;
+	private final ReportPublisher report;
 
 	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS,
 			new ArrayBlockingQueue<>(1), new DaemonThreads("roster-config-refresh"),
@@ -77,11 +84,13 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	/**
 	 * Whether changes are applied automatically, which requires a {@link ConfigWatcher}
-	 * and a {@link ContextRefresher}.
+	 * and a {@link ContextRefresher}, in the context or in one of its parents.
 	 */
 	private volatile boolean autoRefresh;
 
 	private volatile boolean ready;
+
+	private StoredValues lastRead;
 
 	private long lastReadSession;
 
@@ -101,7 +110,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		Rebinder rebinder = new Rebinder(beans, config);
 		this.rebindable = new RebindableBeans(rebinder);
 		this.uses = new BeanUses(beans, config, this.rebindable, this::checkNewReaders);
-		this.reportNode = new ReportNode(mirrors.coordination().client(), PeerReports.FALLBACK_PARENT);
+		this.report = new ReportPublisher(context, mirrors.coordination().client());
+		this.lastRead = config.stored();
 		config.enableLogging();
 		this.executor.allowCoreThreadTimeOut(true);
 		beans.registerSingleton("rosterRebinder", rebinder);
@@ -110,6 +120,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		context.getEnvironment().getPropertySources().addFirst(this.uses.lookups());
 		context.addBeanFactoryPostProcessor((defined) -> this.uses.recordConditionLookups());
 		beans.registerSingleton("rosterImportedConfig", new ImportedConfig(config));
+		beans.registerSingleton(ReportPublisher.BEAN_NAME, this.report);
 		beans.registerSingleton("rosterConfigMirrors", mirrors);
 		beans.registerDisposableBean("rosterConfigMirrors", mirrors.coordination()::close);
 		beans.registerSingleton("rosterStepCheck",
@@ -155,10 +166,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
 		if (bean instanceof ConfigWatcher watcher) {
-			watcher.setApplicationEventPublisher((event) -> {
-				this.pendingWatcherEvent.set(event);
-				schedule();
-			});
+			watcher.setApplicationEventPublisher(this::onWatcherEvent);
+		}
+		else if (bean instanceof RefreshProperties properties && hasBootstrapContext()) {
+			retainImports(properties);
 		}
 		else if (bean.getClass() == RefreshEventListener.class) {
 			return new RefreshEventListener(this.context.getBean(ContextRefresher.class)) {
@@ -176,14 +187,57 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		return bean;
 	}
 
+	/**
+	 * The {@link BootstrapLocator} may have read a znode that is not imported. Only a
+	 * refresh by Spring Cloud reads that znode again.
+	 */
+	private void onWatcherEvent(Object event) {
+		if (event instanceof RefreshEvent refresh && refresh.getEvent() instanceof TreeCacheEvent change
+				&& !isImported(change.getData().getPath())) {
+			this.context.publishEvent(new RefreshEvent(this, change, refresh.getEventDesc()));
+		}
+		else {
+			this.pendingWatcherEvent.set(event);
+			schedule();
+		}
+	}
+
+	private boolean isImported(String path) {
+		return this.config.values()
+			.contexts()
+			.stream()
+			.anyMatch((imported) -> imported.equals("/") || (path + "/").startsWith(imported + "/"));
+	}
+
+	private boolean hasBootstrapContext() {
+		return PropertyUtils.bootstrapEnabled(this.config.environment());
+	}
+
+	/**
+	 * With a bootstrap context, Spring Cloud's refresh would replace the imports with
+	 * unchecked copies that never change.
+	 */
+	private void retainImports(RefreshProperties properties) {
+		List<String> retained = new ArrayList<>(
+				Objects.requireNonNullElse(properties.getAdditionalPropertySourcesToRetain(), List.of()));
+		this.config.environment()
+			.getPropertySources()
+			.stream()
+			.filter(ImportedValues::isImport)
+			.forEach((source) -> retained.add(source.getName()));
+		properties.setAdditionalPropertySourcesToRetain(retained);
+	}
+
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
 			this.check.markStarted();
 			// This lookup also creates the watcher if the application uses lazy
 			// initialization.
-			this.autoRefresh = !this.context.getBeansOfType(ConfigWatcher.class).isEmpty()
-					&& this.context.getBeanNamesForType(ContextRefresher.class).length > 0;
+			this.autoRefresh = !BeanFactoryUtils.beansOfTypeIncludingAncestors(this.context, ConfigWatcher.class)
+				.isEmpty()
+					&& BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context,
+							ContextRefresher.class).length > 0;
 			runSafely(() -> this.uses.inspectAll((bean) -> !bean.isSingleton()));
 			this.ready = true;
 			schedule();
@@ -191,12 +245,21 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		else if (event instanceof RefreshScopeRefreshedEvent) {
 			this.uses.scheduledBeanNames().forEach((name) -> runSafely(() -> this.context.getBean(name)));
 		}
+		else if (event instanceof EnvironmentChangeEvent && this.context.equals(event.getSource())) {
+			// With a bootstrap context, Spring Cloud's refresh does not run the import.
+			if (this.ready && !this.autoRefresh && hasBootstrapContext()) {
+				runSafely(this::refresh);
+			}
+		}
+		else if (event instanceof ContextClosedEvent && this.context.equals(event.getSource())) {
+			this.report.withdraw();
+		}
 	}
 
 	private void schedule() {
 		if (this.ready) {
 			this.executor.execute(() -> {
-				Runnable task = this.autoRefresh ? this::refresh : this::publishReport;
+				Runnable task = this.autoRefresh ? this::refresh : this::reportWithoutRefresh;
 				runSafely(task);
 			});
 		}
@@ -253,11 +316,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		if (this.mirrors.coordination().sessionId().isEmpty()) {
 			return List.of();
 		}
-		long session = this.reportNode.session();
 		StoredValues before = this.config.stored();
-		StoredValues read = this.mirrors.read(before,
-				(denied, reason) -> log.debug("{} was not read. {}", denied, reason));
-		this.lastReadSession = session;
+		StoredValues read = read(before);
 		if (read.equals(before)) {
 			return List.of();
 		}
@@ -274,15 +334,28 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		return accepted;
 	}
 
+	private StoredValues read(StoredValues before) {
+		long session = this.report.session();
+		this.lastRead = this.mirrors.read(before, (denied, reason) -> log.debug("{} was not read. {}", denied, reason));
+		this.lastReadSession = session;
+		return this.lastRead;
+	}
+
 	private void apply(List<PropertyChange> accepted) {
 		this.rebindable.rebind(accepted);
 		runSafely(() -> LogLevels.apply(accepted, this.context));
 	}
 
+	private synchronized void reportWithoutRefresh() {
+		if (this.mirrors.coordination().sessionId().isPresent()) {
+			read(this.lastRead);
+		}
+		publishReport();
+	}
+
 	private synchronized void publishReport() {
-		String json = new UsageReport(this.config, this.uses).toJson();
-		long session = this.autoRefresh ? this.lastReadSession : this.reportNode.session();
-		this.reportNode.publish(json, () -> json, session);
+		this.report.publish(new UsageReport(this.config, this.uses, this.lastRead, this.autoRefresh),
+				this.lastReadSession);
 	}
 
 }

@@ -23,7 +23,7 @@
  * <li>The accepted changes become visible in the environment. {@code Rebinder} sets the
  * changed properties of the {@code RebindableBeans}, and Spring Cloud's refresh scope
  * re-creates its beans.</li>
- * <li>{@code ReportNode} writes the {@code UsageReport} for registry-server.</li>
+ * <li>{@code ReportPublisher} writes the {@code UsageReport} for registry-server.</li>
  * </ol>
  */
 @NullMarked

@@ -87,7 +87,7 @@ final class HiddenLists {
 					|| underlying instanceof PropertyLookups) {
 				continue;
 			}
-			if (ImportedValues.toContextPath(underlying.getName()).equals(key.context())) {
+			if (ImportedValues.contextOf(underlying).equals(key.context())) {
 				return IntStream.range(1, name.getNumberOfElements())
 					.filter(name::isNumericIndex)
 					.anyMatch((index) -> source.getConfigurationProperty(name.chop(index)) != null);
@@ -107,7 +107,7 @@ final class HiddenLists {
 		for (ConfigurationPropertySource source : ConfigurationPropertySources.get(this.environment)) {
 			if (source instanceof IterableConfigurationPropertySource iterable
 					&& source.getUnderlyingSource() instanceof PropertySource<?> underlying) {
-				sources.add(new SourceLists(ImportedValues.toContextPath(underlying.getName()), iterable,
+				sources.add(new SourceLists(ImportedValues.contextOf(underlying), iterable,
 						iterable.stream().collect(Collectors.groupingBy(PropertyNames::enclosingList))));
 			}
 		}

@@ -1,15 +1,14 @@
 package io.roster.config.spring.report;
 
-import java.util.Collection;
-import java.util.Comparator;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 import io.roster.config.spring.beans.BeanUses;
 import io.roster.config.spring.beans.PropertyLookups;
@@ -19,15 +18,13 @@ import io.roster.config.spring.trial.ConfigState.Refusal;
 import io.roster.config.spring.trial.LogLevels;
 import io.roster.config.spring.values.ImportedValues;
 import io.roster.config.spring.values.PropertyChange;
+import io.roster.config.spring.values.StoredValues;
 import io.roster.config.spring.values.ValueAddress;
 import io.roster.coordination.NearestName;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.report.HiddenList;
 import io.roster.discovery.report.OverridingSource;
-import io.roster.discovery.report.ReportOnConfig;
 import io.roster.discovery.report.ReportOnConfig.Kind;
-import io.roster.discovery.report.ReportOnConfig.Note;
-import io.roster.discovery.report.ReportOnConfig.Refused;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
@@ -37,16 +34,15 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
 /**
- * Builds the {@link ReportOnConfig}, which states for each imported value whether this
- * instance uses it, and why not.
+ * Finds out for each imported value whether an application context uses it, and why not.
+ *
+ * @param config the values that the context has taken or refused
+ * @param uses the readers of the context
+ * @param latest the latest values in ZooKeeper, which may be newer if the context does
+ * not refresh
+ * @param refreshes whether the context takes changes automatically
  */
-public record UsageReport(ConfigState config, BeanUses uses) {
-
-	/**
-	 * The maximum number of refusals, and of notes. A single type error may affect a long
-	 * list.
-	 */
-	private static final int MAX_ENTRIES = ReportOnConfig.MAX_ENTRIES;
+public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest, boolean refreshes) {
 
 	private static final int MAX_HINTS = 20;
 
@@ -57,37 +53,33 @@ public record UsageReport(ConfigState config, BeanUses uses) {
 	private static final Pattern UNOBSERVABLE_PROPERTIES = Pattern
 		.compile("(logging|info|spring\\.(main|profiles|config|output|cloud\\.zookeeper))\\..*");
 
-	/**
-	 * Returns the report as JSON, with the application, instance, revision, contexts,
-	 * refusals and hidden lists, and a note for each value that is not known to be used.
-	 * If there are more than {@link #MAX_ENTRIES} refusals or notes, the report is
-	 * truncated and marked as incomplete, and up to half of that limit goes to notes on
-	 * the newest values. These come first and are listed even if they are used, because
-	 * the state of an omitted value is then unknown.
-	 */
-	public String toJson() {
-		Collection<Refusal> refused = this.config.refusals().values();
+	ContextReport evaluate() {
+		Map<ValueAddress, Refusal> refusals = new LinkedHashMap<>(this.config.refusals());
 		Map<ValueAddress, Verdict> verdicts = verdicts();
-		List<Map.Entry<ValueAddress, Verdict>> unused = verdicts.entrySet()
-			.stream()
-			.filter((each) -> each.getValue().kind() != Kind.USED)
-			.sorted(Comparator.comparing((each) -> each.getValue().kind()))
-			.toList();
-		boolean truncated = refused.size() > MAX_ENTRIES || unused.size() > MAX_ENTRIES;
-		// The state of a value that a truncated report omits is unknown. Such a report
-		// therefore lists the newest values, even if they are used.
-		int newestCount = truncated ? MAX_ENTRIES / 2 : 0;
-		List<Note> notes = Stream.concat(verdicts.entrySet().stream().limit(newestCount), unused.stream())
-			.distinct()
-			.limit(MAX_ENTRIES)
-			.map((each) -> toNote(each.getKey(), each.getValue()))
-			.toList();
-		return new ReportOnConfig(applicationName(this.config.environment()),
-				describeInstance(this.config.environment()), this.config.stored().revision(),
-				List.copyOf(this.config.values().contexts()),
-				refused.stream().limit(MAX_ENTRIES).map(UsageReport::toRefusedEntry).toList(), notes, hiddenLists(),
-				!truncated)
-			.toJson();
+		Map<ValueAddress, Boolean> untaken = new LinkedHashMap<>();
+		for (PropertyChange change : changesSinceLastUpdate()) {
+			refusals.remove(change.key());
+			if (!Objects.equals(change.after(), this.config.values().used().get(change.key()))) {
+				verdicts.remove(change.key());
+				untaken.put(change.key(), isRead(change));
+			}
+		}
+		return new ContextReport(describeInstance(this.config.environment()), this.config.values().contexts(),
+				this.latest, this.refreshes, refusals, verdicts, untaken, hiddenLists());
+	}
+
+	private List<PropertyChange> changesSinceLastUpdate() {
+		StoredValues checked = this.config.stored();
+		if (checked.values().equals(this.latest.values())) {
+			return List.of();
+		}
+		return this.config.computeChanges(this.config.decryptAll(checked.versions()),
+				this.config.decryptAll(this.latest.versions()), this.latest.versions());
+	}
+
+	private boolean isRead(PropertyChange change) {
+		return this.uses.allReaders().anyMatch((reader) -> reader.reads(change.names()))
+				|| !Collections.disjoint(this.uses.lookups().names(), change.names());
 	}
 
 	private List<HiddenList> hiddenLists() {
@@ -95,16 +87,6 @@ public record UsageReport(ConfigState config, BeanUses uses) {
 			.stream()
 			.limit(MAX_HINTS)
 			.toList();
-	}
-
-	/** Uses the wording of the reason that every viewer may read. */
-	private static Refused toRefusedEntry(Refusal refusal) {
-		ValueAddress key = refusal.change().key();
-		return new Refused(key.context(), key.property(), refusal.reason().reported());
-	}
-
-	private static Note toNote(ValueAddress key, Verdict verdict) {
-		return new Note(key.context(), key.property(), verdict.kind(), verdict.reason());
 	}
 
 	private Map<ValueAddress, Verdict> verdicts() {
@@ -161,8 +143,7 @@ public record UsageReport(ConfigState config, BeanUses uses) {
 	private boolean winsLookup(ValueAddress key, String spelling) {
 		for (PropertySource<?> source : this.config.environment().getPropertySources()) {
 			if (source.containsProperty(spelling)) {
-				return spelling.equals(key.property())
-						&& ImportedValues.toContextPath(source.getName()).equals(key.context());
+				return spelling.equals(key.property()) && ImportedValues.contextOf(source).equals(key.context());
 			}
 		}
 		return false;
@@ -213,7 +194,7 @@ public record UsageReport(ConfigState config, BeanUses uses) {
 			}
 			ConfigurationProperty found = source.getConfigurationProperty(key.name());
 			if (found != null && source.getUnderlyingSource() instanceof PropertySource<?> first) {
-				if (!ImportedValues.toContextPath(first.getName()).equals(key.context())) {
+				if (!ImportedValues.contextOf(first).equals(key.context())) {
 					return Optional.of(first.getName());
 				}
 				if (found.getValue().equals(first.getProperty(key.property()))) {

@@ -35,6 +35,9 @@ final class FailedStart implements SpringApplicationRunListener {
 
 	@Override
 	public void failed(@Nullable ConfigurableApplicationContext context, Throwable failure) {
+		if (context != null && isCausedByBootstrap(context, failure)) {
+			return;
+		}
 		String newest = this.stored.get()
 			.values()
 			.entrySet()
@@ -49,6 +52,11 @@ final class FailedStart implements SpringApplicationRunListener {
 						+ "These are the most recent changes (use unset instead of revert if a value has no earlier version):{}",
 						newest);
 		}
+	}
+
+	private static boolean isCausedByBootstrap(ConfigurableApplicationContext context, Throwable failure) {
+		return new BootstrapFailureAnalyzer(context.getBeanFactory(), context.getEnvironment())
+			.analyze(failure) != null;
 	}
 
 	private static String formatRevertLine(ValueAddress key, StoredValues.StoredValue value) {

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.roster.config.spring.beans.Verdict;
 import io.roster.config.spring.report.PeerReports;
 import io.roster.config.spring.report.UsageReport;
 import io.roster.config.spring.trial.ConfigState;
@@ -153,7 +154,16 @@ public final class FallbackRule {
 
 	private static boolean hasRead(ReportOnConfig report, List<Refusal> step) {
 		PropertyChange cause = step.get(0).change();
-		return report.revision() >= cause.zxid() && report.contexts().contains(cause.key().context());
+		return report.revision() >= cause.zxid() && report.contexts().contains(cause.key().context())
+				&& !hasSkipped(report, cause.key());
+	}
+
+	/** An instance that does not refresh reports on changes that it has never checked. */
+	private static boolean hasSkipped(ReportOnConfig report, ValueAddress key) {
+		return report.notes()
+			.stream()
+			.filter((note) -> Verdict.NOT_REFRESHED.reason().equals(note.reason()))
+			.anyMatch((note) -> !report.complete() || key.equals(new ValueAddress(note.context(), note.property())));
 	}
 
 	/** One value is enough, because the report on a large step is truncated. */

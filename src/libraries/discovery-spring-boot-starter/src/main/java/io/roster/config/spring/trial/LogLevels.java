@@ -50,15 +50,15 @@ public final class LogLevels {
 	}
 
 	/**
-	 * Creates a {@link LoggingRebinder} that ignores pushed changes, whose events have
-	 * the environment as their source. Spring Cloud's own listener sets all configured
-	 * levels after any change.
+	 * Creates a {@link LoggingRebinder} that ignores pushed changes, whose events have an
+	 * environment as their source. Spring Cloud's own listener sets all configured levels
+	 * after any change.
 	 */
 	public static LoggingRebinder rebinderThatIgnoresPushes(Environment environment) {
 		LoggingRebinder rebinder = new LoggingRebinder() {
 			@Override
 			public void onApplicationEvent(EnvironmentChangeEvent event) {
-				if (!environment.equals(event.getSource())) {
+				if (!(event.getSource() instanceof Environment)) {
 					super.onApplicationEvent(event);
 				}
 			}

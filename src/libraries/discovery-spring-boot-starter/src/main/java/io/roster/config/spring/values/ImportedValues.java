@@ -10,7 +10,9 @@ import java.util.regex.Pattern;
 import org.apache.curator.utils.ZKPaths;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
@@ -20,6 +22,8 @@ import org.springframework.core.env.PropertySource;
 public final class ImportedValues {
 
 	private static final Pattern INDEX = Pattern.compile("(?<=\\[)\\d{1,10}(?=])");
+
+	private static final String LOCATED_PREFIX = "bootstrapProperties-";
 
 	/**
 	 * The property sources, by context path.
@@ -49,6 +53,35 @@ public final class ImportedValues {
 		return ZKPaths.makePath(path, "");
 	}
 
+	/**
+	 * Returns the context whose values a source has, if the source is named after a
+	 * znode. Spring Cloud's bootstrap adds a prefix to the name of each located source.
+	 */
+	public static String contextOf(PropertySource<?> source) {
+		String name = source.getName();
+		return toContextPath(name.startsWith(LOCATED_PREFIX) ? name.substring(LOCATED_PREFIX.length()) : name);
+	}
+
+	/**
+	 * Returns whether a source is the {@linkplain #source source of an import}, or a
+	 * wrapper of that source.
+	 */
+	public static boolean isImport(PropertySource<?> source) {
+		return toContextPath(source.getName()).equals(source.getSource());
+	}
+
+	/**
+	 * Returns the source of the import of a znode, or {@code null} if the environment has
+	 * no such import.
+	 */
+	public static @Nullable PropertySource<?> find(ConfigurableEnvironment environment, String path) {
+		return environment.getPropertySources()
+			.stream()
+			.filter((source) -> isImport(source) && toContextPath(path).equals(source.getSource()))
+			.findFirst()
+			.orElse(null);
+	}
+
 	public Set<String> contexts() {
 		return this.sources.keySet();
 	}
@@ -59,6 +92,18 @@ public final class ImportedValues {
 	 */
 	public PropertySource<?> source(String path) {
 		return Objects.requireNonNullElseGet(this.sources.get(toContextPath(path)), () -> new Source(path));
+	}
+
+	/**
+	 * Returns a source that has the current values of an import, and never changes.
+	 */
+	public PropertySource<?> copyOfSource(String path) {
+		Map<String, Object> values = new LinkedHashMap<>();
+		String context = toContextPath(path);
+		for (String name : sortedNames(this.used.keySet(), context)) {
+			values.put(name, Objects.requireNonNull(this.used.get(new ValueAddress(context, name))));
+		}
+		return new MapPropertySource(path, values);
 	}
 
 	/**

@@ -47,7 +47,7 @@ public final class Placeholders {
 				values.forEach((name, value) -> addReferences(String.valueOf(name), value));
 			}
 			else if (source instanceof EnumerablePropertySource<?> values
-					&& !contexts.contains(ImportedValues.toContextPath(source.getName()))) {
+					&& !contexts.contains(ImportedValues.contextOf(source))) {
 				for (String name : values.getPropertyNames()) {
 					addReferences(name, values.getProperty(name));
 				}

@@ -1,0 +1,75 @@
+package io.roster.config.spring;
+
+import java.util.List;
+
+import io.roster.config.spring.values.ImportedValues;
+import org.apache.commons.logging.LogFactory;
+import org.apache.curator.framework.CuratorFramework;
+
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.config.BeanPostProcessor;
+import org.springframework.cloud.zookeeper.config.ZookeeperConfigProperties;
+import org.springframework.cloud.zookeeper.config.ZookeeperPropertySourceLocator;
+import org.springframework.cloud.zookeeper.config.ZookeeperPropertySources;
+import org.springframework.core.env.CompositePropertySource;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.PropertySource;
+
+/**
+ * The locator of a bootstrap context that has an import. Spring Cloud puts the located
+ * sources above all others, so the copies that its own locator reads would hide each
+ * pushed value. This locator returns the application's imports instead, and reads a copy
+ * only of a znode that the application does not import.
+ */
+final class BootstrapLocator extends ZookeeperPropertySourceLocator {
+
+	private final CuratorFramework client;
+
+	private final ZookeeperPropertySources znodes;
+
+	private volatile List<String> paths = List.of();
+
+	private BootstrapLocator(CuratorFramework client, ZookeeperConfigProperties properties) {
+		super(client, properties);
+		this.client = client;
+		this.znodes = new ZookeeperPropertySources(properties, LogFactory.getLog(BootstrapLocator.class));
+	}
+
+	@Override
+	public List<String> getContexts() {
+		return this.paths;
+	}
+
+	@Override
+	public PropertySource<?> locate(Environment environment) {
+		this.paths = this.znodes.getAutomaticContexts(List.of(environment.getActiveProfiles()));
+		CompositePropertySource located = new CompositePropertySource("zookeeper");
+		for (String path : this.paths) {
+			PropertySource<?> source = ImportedValues.find((ConfigurableEnvironment) environment, path);
+			if (source == null) {
+				source = this.znodes.createPropertySource(path, true, this.client);
+			}
+			if (source != null) {
+				located.addPropertySource(source);
+			}
+		}
+		return located;
+	}
+
+	/**
+	 * Replaces Spring Cloud's locator, but not a subclass.
+	 */
+	record Replacement(BeanFactory beans, CuratorFramework client) implements BeanPostProcessor {
+
+		@Override
+		public Object postProcessAfterInitialization(Object bean, String name) {
+			if (bean.getClass() == ZookeeperPropertySourceLocator.class) {
+				return new BootstrapLocator(this.client, this.beans.getBean(ZookeeperConfigProperties.class));
+			}
+			return bean;
+		}
+
+	}
+
+}

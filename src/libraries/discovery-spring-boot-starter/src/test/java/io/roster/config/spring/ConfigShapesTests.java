@@ -1,0 +1,301 @@
+package io.roster.config.spring;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+import io.roster.config.spring.ConfigBeans.Mutable;
+import io.roster.config.spring.report.PeerReports;
+import io.roster.discovery.report.ReportOnConfig;
+import io.roster.discovery.spring.TestApplication;
+import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.utils.CloseableUtils;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.bootstrap.BootstrapContext;
+import org.springframework.boot.builder.ParentContextApplicationContextInitializer;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.cloud.context.refresh.ContextRefresher;
+import org.springframework.context.ApplicationContextInitializer;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.core.Ordered;
+import org.springframework.core.annotation.Order;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatException;
+import static org.awaitility.Awaitility.await;
+
+/**
+ * Pushed values in an application with a bootstrap context, with a parent context, or
+ * without a refresh.
+ */
+@ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+class ConfigShapesTests {
+
+	private static final String IMPORT = "spring.config.import: ['optional:zookeeper:']";
+
+	private static LocalEnsemble ensemble;
+
+	private static CuratorFramework client;
+
+	private final ClassLoader classLoader = Thread.currentThread().getContextClassLoader();
+
+	private final List<AutoCloseable> leftOpen = new ArrayList<>();
+
+	@TempDir
+	private Path folder;
+
+	@BeforeAll
+	static void start() throws Exception {
+		ensemble = LocalEnsemble.start(1);
+		client = CuratorFrameworkFactory.newClient(ensemble.connectString(), new RetryOneTime(100));
+		client.start();
+		client.create().creatingParentsIfNeeded().forPath(PeerReports.FALLBACK_PARENT);
+	}
+
+	@AfterAll
+	static void stop() {
+		client.close();
+		ensemble.close();
+	}
+
+	@AfterEach
+	void cleanUp() throws Exception {
+		Thread.currentThread().setContextClassLoader(this.classLoader);
+		for (AutoCloseable resource : this.leftOpen) {
+			resource.close();
+		}
+	}
+
+	@Test
+	void anImportInBootstrapYmlIsCheckedAndReportedOnce() throws Exception {
+		ConfigOperator operator = operator("early");
+		operator.write("mutable.number=8");
+		try (ConfigurableApplicationContext context = bootstrap("early", List.of(address(), IMPORT),
+				List.of("mutable.number: 1"), "--spring.main.web-application-type=servlet")) {
+			assertThat(bean(context).getNumber()).isEqualTo(8);
+			operator.push("mutable.number=9");
+			assertThat(bean(context).getNumber()).isEqualTo(9);
+			assertThat(operator.shown("mutable.number")).isEqualTo("in use");
+			operator.push("mutable.number=x");
+			assertThat(operator.shown("mutable.number")).startsWith("refused");
+			context.getBean(ContextRefresher.class).refresh();
+			assertThat(bean(context).getNumber()).isEqualTo(9);
+			operator.push("mutable.number=10");
+			assertThat(bean(context).getNumber()).isEqualTo(10);
+			operator.push("mutable.number");
+			assertThat(bean(context).getNumber()).isEqualTo(1);
+			assertThat(reports("early")).hasSize(1);
+			await().ignoreExceptions()
+				.untilAsserted(() -> assertThat(client.getChildren().forPath("/servers"))
+					.filteredOn((name) -> name.startsWith("early"))
+					.hasSize(1));
+		}
+	}
+
+	@Test
+	void theBootstrapContextKeepsItsPrioritiesAndTheZnodesThatAreNotImported() throws Exception {
+		ConfigOperator operator = operator("located");
+		operator.write("mutable.number=8");
+		operator("common").write("mutable.label=first");
+		try (ConfigurableApplicationContext context = bootstrap("located",
+				List.of(address(), "spring.config.import: zookeeper:/config/located",
+						"spring.cloud.zookeeper.config.default-context: common"),
+				List.of(), "--mutable.number=1")) {
+			assertThat(bean(context).getLabel() + bean(context).getNumber()).isEqualTo("first8");
+			operator.push("mutable.number=9");
+			assertThat(operator.shown("mutable.number")).isEqualTo("in use");
+			operator("common").write("mutable.label=second");
+			await().until(() -> (bean(context).getLabel() + bean(context).getNumber()).equals("second9"));
+		}
+	}
+
+	@Test
+	void aRefreshBySpringCloudTakesTheValuesOfABootstrapImportWithoutAWatcher() throws Exception {
+		ConfigOperator operator = operator("manual");
+		try (ConfigurableApplicationContext context = bootstrap("manual",
+				List.of(address(), IMPORT, "spring.cloud.zookeeper.config.watcher.enabled: false"), List.of())) {
+			operator.push("mutable.number=9");
+			assertThat(operator.shown("mutable.number")).startsWith("restart");
+			context.getBean(ContextRefresher.class).refresh();
+			assertThat(bean(context).getNumber()).isEqualTo(9);
+			await().until(() -> operator.shown("mutable.number").equals("in use"));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void anImportThatTheBootstrapContextDoesNotSeeIsExplained(boolean hasAddress, CapturedOutput output)
+			throws Exception {
+		operator("split").write("mutable.number=8");
+		String early = "spring.cloud.zookeeper.connect-string: "
+				+ (hasAddress ? ensemble.connectString() : RefusingPort.address());
+		assertThatException().isThrownBy(() -> bootstrap("split",
+				List.of(early, "spring.cloud.zookeeper.max-retries: 0",
+						"spring.cloud.zookeeper.connection-timeout: " + (hasAddress ? "10s" : "100ms")),
+				List.of(address(), IMPORT)));
+		assertThat(output).contains("APPLICATION FAILED TO START", "remove spring-cloud-starter-bootstrap")
+			.doesNotContain("roster config revert");
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Parent.class, AutoConfiguredParent.class })
+	void anApplicationWithAParentContextReportsOnce(Class<?> parentClass) throws Exception {
+		ConfigOperator operator = operator(parentClass.getSimpleName());
+		operator.write("mutable.number=8");
+		SpringApplication parentApplication = new SpringApplication(parentClass);
+		SpringApplication childApplication = application();
+		String[] arguments = { "--spring.application.name=" + operator.application(),
+				"--spring.config.import=zookeeper:", "--spring.cloud.zookeeper.config.enabled=true",
+				"--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
+				"--" + TestApplication.NO_SERVER };
+		try (ConfigurableApplicationContext parent = parentApplication.run(arguments)) {
+			childApplication.addInitializers(new ParentContextApplicationContextInitializer(parent));
+			try (ConfigurableApplicationContext child = childApplication
+				.run(Stream.concat(Stream.of(arguments), Stream.of("--spring.profiles.active=web"))
+					.toArray(String[]::new))) {
+				await().until(() -> operator.report().isObject() && operator.shown("mutable.number").equals("in use"));
+				operator.push("mutable.number=9", "shared.number=9");
+				assertThat(child.getBean(Mutable.class).getNumber()).isEqualTo(9);
+				assertThat(operator.shown("mutable.number")).isEqualTo("in use");
+				boolean parentRefreshes = parentClass == AutoConfiguredParent.class;
+				assertThat(parent.getBean(Shared.class).getNumber()).isEqualTo(parentRefreshes ? 9 : 7);
+				assertThat(operator.shown("shared.number")).startsWith(parentRefreshes ? "in use" : "restart");
+				long version = operator(operator.application() + ",web").write("mutable.number=x");
+				await().until(() -> operator.revision() >= version);
+				assertThat(operator.shown("mutable.number")).startsWith("refused");
+				assertThat(reports(operator.application())).hasSize(1);
+			}
+			await().until(() -> operator.report().path("refused").isEmpty());
+		}
+	}
+
+	@Test
+	void anApplicationWithoutARefreshTakesAChangeOnlyAtARestart() throws Exception {
+		ConfigOperator operator = operator("fixed");
+		operator.write("mutable.number=8", "mutable.label=old");
+		try (ConfigurableApplicationContext context = operator.run(Beans.class, "spring.cloud.refresh.enabled=false")) {
+			operator.push("mutable.number=9");
+			assertThat(operator.shown("mutable.number")).startsWith("restart: the application does not refresh");
+			assertThat(operator.shown("mutable.label")).isEqualTo("in use");
+			assertThat(context.getEnvironment().getProperty("mutable.number")).isEqualTo("8");
+			operator.push("mutable.number=8", "mutable.label");
+			assertThat(operator.shown("mutable.number")).isEqualTo("in use");
+			assertThat(operator.shown("mutable.label")).startsWith("restart");
+		}
+	}
+
+	@Test
+	void anInstanceWithoutARefreshDoesNotVouchForABadValue() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "unchecked", true);
+		operator.write("mutable.number=8");
+		try (ConfigurableApplicationContext running = operator.run(Beans.class, "spring.cloud.refresh.enabled=false")) {
+			operator.push("mutable.number=x", "mutable.label=new");
+			try (ConfigurableApplicationContext next = operator.run(Beans.class)) {
+				assertThat(List.of(running, next)).allMatch((each) -> each.getBean(Mutable.class).getNumber() == 8);
+			}
+		}
+	}
+
+	private ConfigurableApplicationContext bootstrap(String name, List<String> bootstrapYml,
+			List<String> applicationYml, String... own) throws Exception {
+		// Beside the config client, Spring Cloud ZooKeeper cannot refresh a bootstrap
+		// context that a property has switched on.
+		Thread.currentThread().setContextClassLoader(new FilteredClassLoader(ConfigServerInstanceProvider.class));
+		Path early = Files.write(this.folder.resolve("bootstrap.yml"), bootstrapYml);
+		Path late = Files.write(this.folder.resolve("application.yml"), applicationYml);
+		SpringApplication application = application("spring.config.additional-location=" + late);
+		Stream<String> arguments = Stream.of("--spring.cloud.bootstrap.enabled=true",
+				"--spring.cloud.bootstrap.additional-location=" + early, "--spring.application.name=" + name,
+				"--spring.cloud.config.enabled=false", "--spring.cloud.zookeeper.config.enabled=true");
+		application.addInitializers(new BootstrapCloser());
+		application.addBootstrapRegistryInitializer((registry) -> this.leftOpen
+			.add(() -> CloseableUtils.closeQuietly(((BootstrapContext) registry).get(CuratorFramework.class))));
+		ConfigurableApplicationContext context = application
+			.run(Stream.concat(arguments, Stream.of(own)).toArray(String[]::new));
+		await().until(() -> !reports(name).isEmpty());
+		return context;
+	}
+
+	private static Mutable bean(ConfigurableApplicationContext context) {
+		return context.getBean(Mutable.class);
+	}
+
+	private static SpringApplication application(String... properties) {
+		SpringApplication application = TestApplication.application(ensemble,
+				Stream.concat(Stream.of(TestApplication.NO_SERVER), Stream.of(properties)).toArray(String[]::new));
+		application.addPrimarySources(List.of(Beans.class));
+		return application;
+	}
+
+	private static String address() {
+		return "spring.cloud.zookeeper.connect-string: " + ensemble.connectString();
+	}
+
+	private static ConfigOperator operator(String application) {
+		return new ConfigOperator(ensemble, client, application);
+	}
+
+	private static List<ReportOnConfig> reports(String application) {
+		return new PeerReports(client).read(application);
+	}
+
+	/** Runs as soon as the bootstrap context is the parent, also if the start fails. */
+	@Order(Ordered.HIGHEST_PRECEDENCE + 6)
+	private final class BootstrapCloser implements ApplicationContextInitializer<ConfigurableApplicationContext> {
+
+		@Override
+		public void initialize(ConfigurableApplicationContext context) {
+			ConfigShapesTests.this.leftOpen.add((ConfigurableApplicationContext) context.getParent());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties(Mutable.class)
+	static class Beans {
+
+	}
+
+	@ConfigurationProperties("shared")
+	static class Shared extends ConfigBeans.Plain {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableConfigurationProperties(Shared.class)
+	static class Parent {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@EnableAutoConfiguration
+	@EnableConfigurationProperties(Shared.class)
+	static class AutoConfiguredParent {
+
+	}
+
+}
