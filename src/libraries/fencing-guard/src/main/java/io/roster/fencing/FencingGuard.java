@@ -5,15 +5,16 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
+import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
-import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 
 /**
  * Checks fencing tokens in a table of its own. Use it for resources that have no row for
@@ -42,10 +43,10 @@ public final class FencingGuard {
 	private static final String TABLE = "roster_fencing_token";
 
 	/**
-	 * The SQLSTATE class of integrity constraint violations, which here means that
-	 * another transaction has inserted the row.
+	 * The SQLSTATEs that mean that another transaction has inserted the row. Some
+	 * databases report only the general violation of a constraint.
 	 */
-	private static final String CONSTRAINT_VIOLATION = "23";
+	private static final Set<String> UNIQUE_VIOLATIONS = Set.of("23505", "23000");
 
 	private static final int MAX_ATTEMPTS = 5;
 
@@ -288,25 +289,31 @@ public final class FencingGuard {
 		return this.row.lastToken(connection, resource);
 	}
 
-	/** Returns {@code false} if another transaction has already inserted the row. */
+	/**
+	 * Returns {@code false} if another transaction has already inserted the row. Uses no
+	 * savepoint, because JDBC forbids savepoints in a JTA transaction.
+	 */
 	private boolean tryInsert(Connection connection, String resource, long token) throws SQLException {
-		// The insert may fail, and PostgreSQL would then end the whole transaction.
-		Savepoint before = connection.setSavepoint();
-		try (PreparedStatement insert = connection
-			.prepareStatement("insert into " + this.row.table() + " (resource, last_token) values (?, ?)")) {
+		try (PreparedStatement insert = connection.prepareStatement(
+				"insert into " + this.row.table() + " (resource, last_token) values (?, ?)" + onConflict(connection))) {
 			insert.setString(1, resource);
 			insert.setLong(2, token);
-			insert.executeUpdate();
+			return insert.executeUpdate() > 0;
 		}
 		catch (SQLException ex) {
-			connection.rollback(before);
-			if (ex.getSQLState() != null && ex.getSQLState().startsWith(CONSTRAINT_VIOLATION)) {
+			if (UNIQUE_VIOLATIONS.contains(String.valueOf(ex.getSQLState()))) {
 				return false;
 			}
 			throw ex;
 		}
-		connection.releaseSavepoint(before);
-		return true;
+	}
+
+	/** In PostgreSQL, a failed insert would end the whole transaction. */
+	private static String onConflict(Connection connection) throws SQLException {
+		DatabaseMetaData database = connection.getMetaData();
+		boolean hasClause = database.getDatabaseProductName().equals("PostgreSQL")
+				&& database.getDatabaseMajorVersion() >= 10;
+		return hasClause ? " on conflict do nothing" : "";
 	}
 
 }
