@@ -34,7 +34,10 @@ final class ReturnedWork {
 
 	private static final String KOTLIN_FLOW = "kotlinx.coroutines.flow.Flow";
 
-	/** Named, because the application may lack their libraries. */
+	/**
+	 * The types that carry work whatever other methods their subtypes have. Named,
+	 * because the application may lack their libraries.
+	 */
 	private static final Set<String> WORK_TYPES = Set.of("java.lang.Runnable", "java.util.concurrent.Callable",
 			"java.util.concurrent.Future", "java.util.concurrent.CompletionStage",
 			"java.util.concurrent.Flow$Publisher", "java.util.stream.BaseStream", "org.reactivestreams.Publisher",
@@ -43,7 +46,6 @@ final class ReturnedWork {
 			"org.springframework.web.context.request.async.DeferredResult",
 			"org.springframework.web.context.request.async.WebAsyncTask",
 			"org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
-			"org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody",
 			"org.springframework.web.servlet.function.AsyncServerResponse");
 
 	private static final boolean HAS_HTTP_ENTITY = LockedMethod.isClassPresent("org.springframework.http.HttpEntity");
@@ -52,8 +54,8 @@ final class ReturnedWork {
 
 		@Override
 		protected Boolean computeValue(Class<?> type) {
-			return isFunction(type) || isWorkType(type)
-					|| ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null;
+			return isWorkType(type) || ReactiveAdapterRegistry.getSharedInstance().getAdapter(type) != null
+					|| FunctionTypes.isFunction(type);
 		}
 
 	};
@@ -111,22 +113,6 @@ final class ReturnedWork {
 			}
 		}
 		return null;
-	}
-
-	/**
-	 * The JDK and Spring also mark types of plain values as functional, such as
-	 * {@code Comparator} and {@code InputStreamSource}. Subtypes do not count, because
-	 * Spring Data's {@code Page} is a {@code Supplier}.
-	 */
-	private static boolean isFunction(Class<?> type) {
-		if (ClassUtils.isLambdaClass(type)) {
-			return Arrays.stream(type.getInterfaces()).anyMatch(ReturnedWork::isFunction);
-		}
-		String packageName = type.getPackageName();
-		if (packageName.startsWith("java.") || packageName.startsWith("org.springframework.")) {
-			return packageName.equals("java.util.function");
-		}
-		return type.isAnnotationPresent(FunctionalInterface.class);
 	}
 
 	private static boolean isWorkType(@Nullable Class<?> type) {

@@ -1,9 +1,14 @@
 package io.roster.locks.spring.withlock;
 
+import java.io.Closeable;
+import java.io.OutputStream;
+import java.io.StringReader;
 import java.lang.reflect.Method;
 import java.security.Principal;
+import java.time.LocalDate;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,10 +36,23 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import org.springframework.beans.factory.SmartInitializingSingleton;
+import org.springframework.boot.ApplicationRunner;
+import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.context.event.ContextRefreshedEvent;
+import org.springframework.core.convert.converter.Converter;
+import org.springframework.core.io.ByteArrayResource;
 import org.springframework.core.io.InputStreamSource;
+import org.springframework.core.io.Resource;
 import org.springframework.data.domain.Page;
+import org.springframework.data.projection.SpelAwareProxyProjectionFactory;
+import org.springframework.data.util.Streamable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
 import org.springframework.util.ClassUtils;
@@ -66,7 +84,9 @@ class ReturnedWorkTests {
 	@CsvSource({ "entityOfFlux, Flux", "monoOfEntityOfFlux, Flux", "callable, Callable", "task, Export",
 			"deferred, DeferredResult", "webTask, WebAsyncTask", "runnable, Runnable", "function, Function",
 			"futures, CompletableFuture", "futureOfStream, Stream", "array, Runnable", "wildcard, Mono", "job, Job",
-			"step, Step", "bounded, Runnable" })
+			"step, Step", "bounded, Runnable", "runner, CommandLineRunner", "applicationRunner, ApplicationRunner",
+			"listener, ApplicationListener", "unmarkedCallback, SmartInitializingSingleton", "converter, Converter",
+			"ownRunner, Seed", "ownListener, Refreshes", "body, Body" })
 	void aDeclaredTypeWithWorkGetsOneWarning(String name, String workType) {
 		ReturnedWork work = new ReturnedWork(method(name), false);
 		work.checkDeclaration();
@@ -77,7 +97,8 @@ class ReturnedWorkTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "nothing", "text", "entity", "mono", "flux", "future", "stage", "asyncFuture", "lists",
 			"constant", "comparable", "projection", "type", "anything", "comparator", "download", "page", "best",
-			"nested", "asyncTask" })
+			"nested", "asyncTask", "plainComparable", "iterable", "resource", "streamable", "closeable", "statistics",
+			"date", "invoice" })
 	void otherTypesGetNoWarning(String name) {
 		new ReturnedWork(method(name), false).checkDeclaration();
 		assertThat(warnings()).isEmpty();
@@ -95,6 +116,36 @@ class ReturnedWorkTests {
 		work.checkResult(ResponseEntity.ok(export));
 		work.checkResult(export);
 		assertThat(warnings()).singleElement().asString().contains("Results.anything returns a Callable,");
+	}
+
+	@Test
+	void aListenerIsWorkWhetherItIsALambdaOrAClass() {
+		ApplicationListener<ContextRefreshedEvent> lambda = (event) -> {
+		};
+		new ReturnedWork(method("anything"), false).checkResult(lambda);
+		new ReturnedWork(method("anything"), false).checkResult(new Refreshes());
+		assertThat(warnings()).hasSize(2);
+	}
+
+	@Test
+	void ordinaryResultsGetNoWarning() {
+		Projection projection = new SpelAwareProxyProjectionFactory().createProjection(Projection.class,
+				Map.of("name", "alice"));
+		List<Object> results = List.of("text", 1, new int[0], List.of(), Map.of(), new Invoice(), projection,
+				new ByteArrayResource(new byte[0]), Page.empty(), Streamable.of(List.of()), Streamable.of("a"),
+				Comparator.naturalOrder(), new IntSummaryStatistics(), LocalDate.EPOCH, new StringReader(""));
+		for (Object result : results) {
+			new ReturnedWork(method("anything"), false).checkResult(result);
+		}
+		assertThat(warnings()).isEmpty();
+	}
+
+	@Test
+	void aBeanMethodThatReturnsARunnerGetsTheWarningAtTheStart() {
+		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class))
+			.withUserConfiguration(Runners.class)
+			.run((context) -> assertThat(context).hasNotFailed());
+		assertThat(warnings()).singleElement().asString().contains("Runners.seed returns a CommandLineRunner");
 	}
 
 	@Test
@@ -168,6 +219,38 @@ class ReturnedWorkTests {
 
 		Step step();
 
+		CommandLineRunner runner();
+
+		ApplicationRunner applicationRunner();
+
+		ApplicationListener<ContextRefreshedEvent> listener();
+
+		SmartInitializingSingleton unmarkedCallback();
+
+		Converter<String, String> converter();
+
+		Seed ownRunner();
+
+		Refreshes ownListener();
+
+		ResponseEntity<Body> body();
+
+		Comparable<String> plainComparable();
+
+		Iterable<String> iterable();
+
+		Resource resource();
+
+		Streamable<String> streamable();
+
+		Closeable closeable();
+
+		IntSummaryStatistics statistics();
+
+		LocalDate date();
+
+		Invoice invoice();
+
 		Comparator<String> comparator();
 
 		ResponseEntity<InputStreamSource> download();
@@ -231,6 +314,62 @@ class ReturnedWorkTests {
 	interface Projection {
 
 		String getName();
+
+	}
+
+	interface Seed extends CommandLineRunner {
+
+	}
+
+	/** Has the shape of Spring MVC's {@code StreamingResponseBody}. */
+	interface Body {
+
+		void writeTo(OutputStream output);
+
+	}
+
+	interface Audited {
+
+		void setAuthor(String author);
+
+	}
+
+	static class Invoice implements Audited {
+
+		private String author = "";
+
+		@Override
+		public void setAuthor(String author) {
+			this.author = author;
+		}
+
+		public String getAuthor() {
+			return this.author;
+		}
+
+	}
+
+	static class Refreshes implements ApplicationListener<ContextRefreshedEvent> {
+
+		@Override
+		public void onApplicationEvent(ContextRefreshedEvent event) {
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class Runners {
+
+		/**
+		 * Lazy, because the creation takes the lock, and the test has no lock service.
+		 */
+		@Bean
+		@Lazy
+		@WithLock("seed")
+		CommandLineRunner seed() {
+			return (arguments) -> {
+			};
+		}
 
 	}
 
