@@ -25,7 +25,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * {@code Mono} or {@code Flux}. A transaction whose lock has been lost does not commit.
  * Methods that return a publisher and suspending functions run on subscription, and do
  * not block a thread while they wait for the lock. Any other work in the result, such as
- * a {@code Callable}, runs without the lock, and causes a warning.
+ * a {@code Callable} or a {@code CommandLineRunner}, runs without the lock, and causes a
+ * warning.
  * <p>
  * If the caller cancels, the lock lasts until the method's coroutine or future has ended.
  * A cancelled publisher does not report the end of its work, so its lock is released even
@@ -79,7 +80,7 @@ public @interface WithLock {
 	 * Whether the database should reject the transaction of a holder that was paused and
 	 * has lost its lock. The fencing token is checked in the method's JDBC or JPA
 	 * transaction before the method runs. Requires {@code roster-fencing-guard} and its
-	 * table.
+	 * table. With JTA, call {@code FencingGuard} in the method instead.
 	 * @return whether to check the fencing token
 	 */
 	boolean fenced() default false;

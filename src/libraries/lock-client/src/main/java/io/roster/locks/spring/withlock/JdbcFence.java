@@ -2,6 +2,7 @@ package io.roster.locks.spring.withlock;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -37,33 +38,50 @@ final class JdbcFence {
 
 	/**
 	 * Checks the fencing token in every database that has a transaction on the current
-	 * thread. Throws a {@code StaleTokenException} if a database has accepted a greater
-	 * token. Otherwise stores the token, which locks its row until the transaction ends.
+	 * thread, except for read-only transactions around the current one. Throws a
+	 * {@code StaleTokenException} if a database has accepted a greater token. Otherwise
+	 * stores the token, which locks its row until the transaction ends.
 	 * @param beganBeforeGrant whether a transaction began before the lock was granted, in
 	 * which case an outdated snapshot is also rejected
 	 * @throws IllegalStateException if there is no transactional JDBC connection
 	 */
-	static void check(String lock, long token, LockedMethod method, boolean beganBeforeGrant) {
+	static void check(OpenTransaction current, String lock, long token, LockedMethod method, boolean beganBeforeGrant) {
+		List<DataSource> databases = findDatabases(current);
+		if (!databases.isEmpty()) {
+			Warnings.check(() -> JtaWarning.logOnceIfUnderJta(current, method));
+		}
 		boolean checked = false;
-		for (Object resource : List.copyOf(TransactionSynchronizationManager.getResourceMap().keySet())) {
-			if (resource instanceof DataSource database) {
-				checked |= check(database, lock, token, method, beganBeforeGrant);
-			}
+		for (DataSource database : databases) {
+			checked |= check(database, databases.size() > 1, lock, token, method, beganBeforeGrant);
 		}
 		if (!checked) {
-			throw new IllegalStateException("lock " + lock + " is fenced, and its transaction has no JDBC connection");
+			throw new IllegalStateException(("lock %s is fenced, and its transaction has no JDBC connection. "
+					+ "With JTA, Roster cannot know in which database %s writes. %s")
+				.formatted(lock, method, JtaWarning.REMEDY));
 		}
+	}
+
+	private static List<DataSource> findDatabases(OpenTransaction current) {
+		List<DataSource> databases = new ArrayList<>();
+		TransactionSynchronizationManager.getResourceMap().forEach((resource, holder) -> {
+			if (resource instanceof DataSource database && !current.isReadOnlyAround(holder)) {
+				databases.add(database);
+			}
+		});
+		return databases;
 	}
 
 	/**
 	 * Returns {@code false} if nothing was checked because the connection is in
-	 * auto-commit mode.
+	 * auto-commit mode, or is read-only and one of several.
 	 */
-	private static boolean check(DataSource database, String lock, long token, LockedMethod method,
-			boolean beganBeforeGrant) {
+	private static boolean check(DataSource database, boolean isOneOfSeveral, String lock, long token,
+			LockedMethod method, boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
-			if (connection.getAutoCommit()) {
+			// Only the connection shows the read-only transaction of a manager that is
+			// not a bean. Asking it can cost a query.
+			if (connection.getAutoCommit() || (isOneOfSeveral && connection.isReadOnly())) {
 				return false;
 			}
 			Warnings.check(() -> RoutingWarning.logOnceIfRoutedLazily(database, method));

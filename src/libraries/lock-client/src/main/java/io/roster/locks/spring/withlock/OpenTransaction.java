@@ -45,6 +45,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	 */
 	private boolean writesOnSnapshot;
 
+	/** Unknown unless a transaction manager that is a bean has begun this transaction. */
+	private @Nullable TransactionTraits traits;
+
 	private @Nullable Throwable rollbackCause;
 
 	/**
@@ -70,13 +73,15 @@ final class OpenTransaction implements TransactionSynchronization {
 	}
 
 	/**
-	 * Records the state at the start of the transaction: the sequence number of the
-	 * latest grant, and whether the transaction writes with {@code REPEATABLE_READ}
-	 * isolation.
+	 * Records the state at the start of the transaction: its traits, the sequence number
+	 * of the latest grant, and whether the transaction writes with
+	 * {@code REPEATABLE_READ} isolation.
 	 */
-	void recordStart(boolean readOnly) {
+	void recordStart(TransactionTraits traits) {
+		this.traits = traits;
 		Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
-		this.writesOnSnapshot = !readOnly && isolation != null && isolation == Connection.TRANSACTION_REPEATABLE_READ;
+		this.writesOnSnapshot = !traits.isReadOnly() && isolation != null
+				&& isolation == Connection.TRANSACTION_REPEATABLE_READ;
 		this.lastGrantBeforeStart = CountedLock.GRANT_COUNTER.get();
 	}
 
@@ -141,7 +146,33 @@ final class OpenTransaction implements TransactionSynchronization {
 					+ "has checked the token of lock %s")
 				.formatted(method, name));
 		}
-		JdbcFence.check(name, hold.lock.fencingToken(), method, beganBeforeGrant);
+		JdbcFence.check(this, name, hold.lock.fencingToken(), method, beganBeforeGrant);
+	}
+
+	boolean isJta() {
+		if (this.traits == null) {
+			return TransactionTraits.isTransactionalMethodUnderJta();
+		}
+		return this.traits.isJta();
+	}
+
+	/**
+	 * Returns whether a connection belongs to a read-only transaction around this one,
+	 * and not to this transaction itself.
+	 */
+	boolean isReadOnlyAround(Object connectionHolder) {
+		if (owns(connectionHolder)) {
+			return false;
+		}
+		return OPEN_TRANSACTIONS.get().stream().anyMatch((open) -> open.isReadOnly() && open.owns(connectionHolder));
+	}
+
+	private boolean isReadOnly() {
+		return this.traits != null && this.traits.isReadOnly();
+	}
+
+	private boolean owns(Object connectionHolder) {
+		return this.traits != null && connectionHolder.equals(this.traits.connectionHolder());
 	}
 
 	/**

@@ -57,7 +57,7 @@ public final class TransactionManagerPostProcessor implements BeanPostProcessor 
 		@Override
 		public void afterBegin(TransactionExecution transaction, @Nullable Throwable failure) {
 			if (failure == null && transaction.isNewTransaction() && TransactionHolds.isInTransaction()) {
-				OpenTransaction.current().recordStart(transaction.isReadOnly());
+				OpenTransaction.current().recordStart(TransactionTraits.of(transaction));
 			}
 		}
 
