@@ -11,8 +11,10 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
+import java.sql.Savepoint;
 import java.sql.Statement;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
@@ -290,30 +292,51 @@ public final class FencingGuard {
 	}
 
 	/**
-	 * Returns {@code false} if another transaction has already inserted the row. Uses no
-	 * savepoint, because JDBC forbids savepoints in a JTA transaction.
+	 * Returns {@code false} if another transaction has already inserted the row. In
+	 * PostgreSQL and its relatives, a failed insert would end the whole transaction.
 	 */
 	private boolean tryInsert(Connection connection, String resource, long token) throws SQLException {
-		try (PreparedStatement insert = connection.prepareStatement(
-				"insert into " + this.row.table() + " (resource, last_token) values (?, ?)" + onConflict(connection))) {
-			insert.setString(1, resource);
-			insert.setLong(2, token);
-			return insert.executeUpdate() > 0;
+		DatabaseMetaData database = connection.getMetaData();
+		if (database.getDatabaseProductName().equals("PostgreSQL") && database.getDatabaseMajorVersion() >= 10) {
+			return insert(connection, resource, token, " on conflict do nothing");
+		}
+		Optional<Savepoint> before = trySavepoint(connection);
+		try {
+			insert(connection, resource, token, "");
 		}
 		catch (SQLException ex) {
+			if (before.isPresent()) {
+				connection.rollback(before.get());
+			}
 			if (UNIQUE_VIOLATIONS.contains(String.valueOf(ex.getSQLState()))) {
 				return false;
 			}
 			throw ex;
 		}
+		if (before.isPresent()) {
+			connection.releaseSavepoint(before.get());
+		}
+		return true;
 	}
 
-	/** In PostgreSQL, a failed insert would end the whole transaction. */
-	private static String onConflict(Connection connection) throws SQLException {
-		DatabaseMetaData database = connection.getMetaData();
-		boolean hasClause = database.getDatabaseProductName().equals("PostgreSQL")
-				&& database.getDatabaseMajorVersion() >= 10;
-		return hasClause ? " on conflict do nothing" : "";
+	private boolean insert(Connection connection, String resource, long token, String clause) throws SQLException {
+		try (PreparedStatement insert = connection
+			.prepareStatement("insert into " + this.row.table() + " (resource, last_token) values (?, ?)" + clause)) {
+			insert.setString(1, resource);
+			insert.setLong(2, token);
+			return insert.executeUpdate() > 0;
+		}
+	}
+
+	private static Optional<Savepoint> trySavepoint(Connection connection) {
+		try {
+			return Optional.of(connection.setSavepoint());
+		}
+		catch (SQLException ex) {
+			// JDBC forbids savepoints in a JTA transaction. The insert reports other
+			// faults.
+			return Optional.empty();
+		}
 	}
 
 }
