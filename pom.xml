@@ -447,6 +447,7 @@
         <module>src/tests/configuration-tests</module>
         <module>src/tests/footprint</module>
         <module>src/tests/lock-contract</module>
+        <module>src/tests/shapes</module>
       </modules>
       <properties>
         <test.excluded>jazzer</test.excluded>
