@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
-import java.sql.DatabaseMetaData;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -296,11 +295,11 @@ public final class FencingGuard {
 	 * PostgreSQL and its relatives, a failed insert would end the whole transaction.
 	 */
 	private boolean tryInsert(Connection connection, String resource, long token) throws SQLException {
-		DatabaseMetaData database = connection.getMetaData();
-		if (database.getDatabaseProductName().equals("PostgreSQL") && database.getDatabaseMajorVersion() >= 10) {
+		Optional<Savepoint> before = trySavepoint(connection);
+		if (before.isEmpty() && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+			// Only a fallback, because tables with rules or deferrable keys reject it.
 			return insert(connection, resource, token, " on conflict do nothing");
 		}
-		Optional<Savepoint> before = trySavepoint(connection);
 		try {
 			insert(connection, resource, token, "");
 		}
