@@ -230,6 +230,14 @@ class SeveralDatabasesTests {
 		}
 	}
 
+	@Test
+	void theMethodsOwnDatabaseIsCheckedIfAnotherTransactionLiesInBetween() {
+		acceptLaterHolder(orders);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> inReadOnlyTransaction(manager("orders"),
+				() -> inTransaction("ledger", () -> bookings.inOrders(this.invoice, () -> pay(orders.local)))));
+		assertThat(isPaid(orders)).isFalse();
+	}
+
 	private static PlatformTransactionManager manager(String name) {
 		return application.getBean(name, PlatformTransactionManager.class);
 	}

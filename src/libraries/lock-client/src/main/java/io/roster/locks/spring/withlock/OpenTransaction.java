@@ -151,17 +151,18 @@ final class OpenTransaction implements TransactionSynchronization {
 
 	boolean isJta() {
 		if (this.traits == null) {
-			return TransactionTraits.isTransactionalMethodUnderJta();
+			return TransactionTraits.ofTransactionalMethod().map(TransactionTraits::isJta).orElse(false);
 		}
 		return this.traits.isJta();
 	}
 
 	/**
 	 * Returns whether a connection belongs to a read-only transaction around this one,
-	 * and not to this transaction itself.
+	 * and neither to this transaction itself nor to one that the method has joined.
 	 */
 	boolean isReadOnlyAround(Object connectionHolder) {
-		if (owns(connectionHolder)) {
+		Object joined = TransactionTraits.ofTransactionalMethod().map(TransactionTraits::connectionHolder).orElse(null);
+		if (owns(connectionHolder) || connectionHolder.equals(joined)) {
 			return false;
 		}
 		return OPEN_TRANSACTIONS.get().stream().anyMatch((open) -> open.isReadOnly() && open.owns(connectionHolder));

@@ -1,5 +1,7 @@
 package io.roster.locks.spring.withlock;
 
+import java.util.Optional;
+
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.jdbc.datasource.JdbcTransactionObjectSupport;
@@ -32,15 +34,15 @@ record TransactionTraits(boolean isJta, boolean isReadOnly, @Nullable Object con
 	}
 
 	/**
-	 * Returns whether the innermost {@code @Transactional} method runs under JTA. This
-	 * also finds a transaction that Spring has not begun, but has only joined.
+	 * Returns the traits of the innermost {@code @Transactional} method, if any. This
+	 * also finds a transaction that the method has only joined.
 	 */
-	static boolean isTransactionalMethodUnderJta() {
+	static Optional<TransactionTraits> ofTransactionalMethod() {
 		try {
-			return of(TransactionAspectSupport.currentTransactionStatus()).isJta();
+			return Optional.of(of(TransactionAspectSupport.currentTransactionStatus()));
 		}
 		catch (NoTransactionException ex) {
-			return false;
+			return Optional.empty();
 		}
 	}
 
