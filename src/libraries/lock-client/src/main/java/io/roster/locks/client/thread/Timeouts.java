@@ -40,8 +40,10 @@ public final class Timeouts {
 	 * @return the future to cancel once the thread may end
 	 */
 	public static Future<?> keepThread() {
+		// The greatest possible delay would overflow the comparisons in the timer's
+		// queue.
 		return TIMER.schedule(() -> {
-		}, Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+		}, 36_500, TimeUnit.DAYS);
 	}
 
 	/**
