@@ -11,9 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.ClassUtils;
 
 /**
- * Distinguishes functions, such as runners and listeners, from values. A function has one
- * method, and that method either returns nothing or belongs to a
- * {@link FunctionalInterface}.
+ * Distinguishes functions, such as runners and listeners, from values. A function offers
+ * only the method of a {@link FunctionalInterface}.
  */
 final class FunctionTypes {
 
@@ -29,23 +28,27 @@ final class FunctionTypes {
 	static boolean isFunction(Class<?> type) {
 		for (Class<?> candidate : interfacesOf(type)) {
 			Method method = findOnlyMethod(candidate);
-			if (method != null && doesWork(candidate, method) && offersOnly(type, method)) {
+			if (method != null && doesWork(type, candidate, method) && offersOnly(type, method)) {
 				return true;
 			}
 		}
 		return false;
 	}
 
-	private static boolean doesWork(Class<?> type, Method method) {
-		if (method.getReturnType() == void.class) {
-			return !AutoCloseable.class.isAssignableFrom(type);
+	private static boolean doesWork(Class<?> type, Class<?> function, Method method) {
+		if (!function.isAnnotationPresent(FunctionalInterface.class)) {
+			return false;
 		}
-		if (!type.isAnnotationPresent(FunctionalInterface.class)) {
+		if (method.getReturnType() == void.class) {
+			return !AutoCloseable.class.isAssignableFrom(function);
+		}
+		if (!type.isInterface() && !ClassUtils.isLambdaClass(type)) {
+			// The method of such a class is often a getter.
 			return false;
 		}
 		// The JDK and Spring also mark types of plain values as functional, such as
 		// Comparator and InputStreamSource.
-		String packageName = type.getPackageName();
+		String packageName = function.getPackageName();
 		if (packageName.startsWith("java.")) {
 			return packageName.equals("java.util.function");
 		}

@@ -46,6 +46,7 @@ final class ReturnedWork {
 			"org.springframework.web.context.request.async.DeferredResult",
 			"org.springframework.web.context.request.async.WebAsyncTask",
 			"org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
+			"org.springframework.web.servlet.mvc.method.annotation.StreamingResponseBody",
 			"org.springframework.web.servlet.function.AsyncServerResponse");
 
 	private static final boolean HAS_HTTP_ENTITY = LockedMethod.isClassPresent("org.springframework.http.HttpEntity");

@@ -36,7 +36,6 @@ import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
-import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -85,8 +84,8 @@ class ReturnedWorkTests {
 			"deferred, DeferredResult", "webTask, WebAsyncTask", "runnable, Runnable", "function, Function",
 			"futures, CompletableFuture", "futureOfStream, Stream", "array, Runnable", "wildcard, Mono", "job, Job",
 			"step, Step", "bounded, Runnable", "runner, CommandLineRunner", "applicationRunner, ApplicationRunner",
-			"listener, ApplicationListener", "unmarkedCallback, SmartInitializingSingleton", "converter, Converter",
-			"ownRunner, Seed", "ownListener, Refreshes", "body, Body" })
+			"listener, ApplicationListener", "converter, Converter", "ownRunner, Seed", "ownListener, Refreshes",
+			"body, Body" })
 	void aDeclaredTypeWithWorkGetsOneWarning(String name, String workType) {
 		ReturnedWork work = new ReturnedWork(method(name), false);
 		work.checkDeclaration();
@@ -98,7 +97,7 @@ class ReturnedWorkTests {
 	@ValueSource(strings = { "nothing", "text", "entity", "mono", "flux", "future", "stage", "asyncFuture", "lists",
 			"constant", "comparable", "projection", "type", "anything", "comparator", "download", "page", "best",
 			"nested", "asyncTask", "plainComparable", "iterable", "resource", "streamable", "closeable", "statistics",
-			"date", "invoice" })
+			"date", "invoice", "order", "handle" })
 	void otherTypesGetNoWarning(String name) {
 		new ReturnedWork(method(name), false).checkDeclaration();
 		assertThat(warnings()).isEmpty();
@@ -225,7 +224,9 @@ class ReturnedWorkTests {
 
 		ApplicationListener<ContextRefreshedEvent> listener();
 
-		SmartInitializingSingleton unmarkedCallback();
+		Order order();
+
+		Handle handle();
 
 		Converter<String, String> converter();
 
@@ -322,10 +323,27 @@ class ReturnedWorkTests {
 	}
 
 	/** Has the shape of Spring MVC's {@code StreamingResponseBody}. */
+	@FunctionalInterface
 	interface Body {
 
 		void writeTo(OutputStream output);
 
+	}
+
+	interface Handle {
+
+		void remove();
+
+	}
+
+	@FunctionalInterface
+	interface HasId {
+
+		long id();
+
+	}
+
+	record Order(long id) implements HasId {
 	}
 
 	interface Audited {
