@@ -87,9 +87,11 @@ public final class ReportPublisher {
 
 	private synchronized void write() {
 		this.parts.keySet().removeIf(ConfigurableApplicationContext::isClosed);
-		if (this.parts.containsKey(this.owner)) {
+		if (!this.parts.isEmpty() && !this.owner.isClosed()) {
 			String json = new CombinedReport(application(), List.copyOf(this.parts.values())).toJson();
-			this.node.publish(json, () -> json, this.ownerSession);
+			// A parent's runner can start a child before the parent is ready.
+			long session = this.parts.containsKey(this.owner) ? this.ownerSession : this.node.session();
+			this.node.publish(json, () -> json, session);
 		}
 	}
 
