@@ -10,6 +10,7 @@ import { setRenderer, redraw, state } from './store.js';
 import { link, parseRoute } from './router.js';
 import { renderCurrentUser, renderSignInForm, startSession } from './session.js';
 import { renderDialog } from './dialog.js';
+import { isFocusLost, rememberFocus } from './focus.js';
 import { subscribe } from './live.js';
 import * as model from './model.js';
 import * as overview from './overview/overview.js';
@@ -199,13 +200,11 @@ function renderContent(view) {
 }
 
 function draw() {
-  const focused = document.activeElement;
+  const refocus = rememberFocus();
   render(renderPage(), document.body);
-  // An element loses the focus when it is moved, for example a row when its table is sorted again.
-  const lostFocus =
-    focused?.isConnected && focused !== document.body && document.activeElement === document.body;
-  if (lostFocus) {
-    focused.focus({ preventScroll: true });
+  // An element also loses the focus when it is moved, as a row does when its table is sorted again.
+  if (isFocusLost()) {
+    refocus();
   }
 }
 

@@ -3,6 +3,7 @@
 
 import { html, nothing } from './lib.js';
 import { ApiError } from './api.js';
+import { rememberFocus } from './focus.js';
 import { addMessages, t } from './i18n.js';
 import { redraw } from './store.js';
 
@@ -43,7 +44,7 @@ let currentQuestion = null;
  */
 export function openDialog(question) {
   if (!currentQuestion?.busy) {
-    currentQuestion = { ...question, busy: false, error: null, from: document.activeElement };
+    currentQuestion = { ...question, busy: false, error: null, refocus: rememberFocus() };
   }
   show();
 }
@@ -69,12 +70,10 @@ function close() {
     return;
   }
   document.querySelector('dialog.ask')?.close();
-  const from = currentQuestion?.from;
+  const refocus = currentQuestion?.refocus;
   currentQuestion = null;
   redraw();
-  if (from?.isConnected) {
-    from.focus();
-  }
+  refocus?.();
 }
 
 function rejectAfter(wait = DEFAULT_TIMEOUT_MS) {
