@@ -18,6 +18,7 @@ import {
   endpointsByService,
 } from '../model.js';
 import { callFindings } from '../calls/reports.js';
+import { hostOf } from '../services/search.js';
 import { takenOutBy } from '../shared/author.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
 import { countVoters } from '../shared/members.js';
@@ -45,6 +46,10 @@ addMessages({
     'attention.flapping.many': '{count} instances leave and return again and again:',
     'attention.out': '{name}: {status} since {at}, by {by} ({why}).',
     'attention.out.many': 'Operators have stopped the requests to {count} instances:',
+    'attention.host': 'Host {name} is {state}: {why}',
+    'attention.host.drained': 'drained',
+    'attention.host.out': 'out of service',
+    'attention.host.many': 'Operators have stopped the requests to {count} hosts:',
     'attention.nolocks': 'The lock service does not answer: {reason}',
     'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.',
     'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.',
@@ -111,6 +116,10 @@ addMessages({
     'attention.flapping.many': '{count} 个实例反复上下线：',
     'attention.out': '{name}：自 {at} 起{status}，操作员：{by}（{why}）。',
     'attention.out.many': '{count} 个实例已由操作员摘除：',
+    'attention.host': '主机 {name} {state}：{why}',
+    'attention.host.drained': '已排空',
+    'attention.host.out': '已摘除流量',
+    'attention.host.many': '{count} 台主机已由操作员摘除：',
     'attention.nolocks': '锁服务无响应：{reason}',
     'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。',
     'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。',
@@ -160,6 +169,19 @@ const LONG_WAIT_MS = 60_000;
 const MAX_SEPARATE_HOLDERS = 3;
 /** The number of failing services that get a line of their own. */
 const MAX_SEPARATE_FAILURES = 3;
+/** The number of items that a combined problem names. */
+const MAX_NAMED_ITEMS = 3;
+
+const MANUAL = 'https://github.com/example/roster/blob/main/src/docs/';
+
+/**
+ * The kinds of warnings, which follow the findings about the ensemble. What operators have done on
+ * purpose comes last.
+ */
+const WARNINGS_BY_URGENCY = [
+  ...['nolocks', 'limit', 'flapping', 'last', 'suspects', 'reserve', 'unreachable', 'wait'],
+  ...['refused', 'import', 'centre', 'open', 'outage', 'even', 'out', 'host'],
+];
 
 /** The server's warnings about unprotected access, in English. Only operators may read them. */
 let accessWarnings = [];
@@ -198,28 +220,38 @@ async function refresh(role, path, store) {
 }
 
 /**
- * Combines items of one kind into a single problem. Returns an array with that problem, or an empty
- * array if there are no items. Each item has a name, an href, and the values for its message.
+ * Combines items of one kind into a single problem, which names the first items and links to their
+ * list. Returns an array with that problem, or an empty array if there are no items. Each item has
+ * a name, an href, and the values for its message.
  */
-function summarize(tone, kind, items, moreHref) {
+function summarize(tone, kind, items, listHref, count = items.length) {
   if (items.length === 0) {
     return [];
   }
   if (items.length === 1) {
     return [{ kind, tone, text: t('attention.' + kind, items[0]), href: items[0].href }];
   }
-  const text = t('attention.' + kind + '.many', { count: items.length });
-  return [{ kind, tone, text, items, moreHref }];
+  const names = items
+    .slice(0, MAX_NAMED_ITEMS)
+    .map(({ name, note }) => (note ? `${name} (${note})` : name));
+  if (count > names.length) {
+    names.push(t('attention.more', { count: count - names.length }));
+  }
+  const text = t('attention.' + kind + '.many', { count }) + ' ' + names.join(t('list.and'));
+  return [{ kind, tone, text, href: listHref }];
 }
 
-/**
- * Returns all problems, worst first. A single problem is {kind, tone, text, href}. A combined
- * problem is {kind, tone, text, items, moreHref}, where moreHref links to the full list.
- */
+/** Returns the fields of a problem whose remedy is on a page of the manual. */
+function remedyAt(page) {
+  return { href: MANUAL + page, inManual: true };
+}
+
+/** Returns all problems, the most urgent first. A problem is {kind, tone, text, href, inManual}. */
 export function findProblems() {
   const found = [
     ...ensembleProblems(),
     ...serviceProblems(),
+    ...takenOutProblems(),
     ...callProblems(),
     ...reserveProblems(),
     ...importProblems(),
@@ -229,9 +261,10 @@ export function findProblems() {
     ...configurationProblems(),
     ...accessProblems(),
   ];
+  const rank = ({ kind }) => WARNINGS_BY_URGENCY.indexOf(kind.split(' ')[0]);
   return [
     ...found.filter(({ tone }) => tone === 'bad'),
-    ...found.filter(({ tone }) => tone !== 'bad'),
+    ...found.filter(({ tone }) => tone !== 'bad').sort((a, b) => rank(a) - rank(b)),
   ];
 }
 
@@ -247,26 +280,21 @@ function configurationProblems() {
     reason: property.reason ?? t('author.noreason'),
     href: link('config', [property.application]),
   }));
-  return summarize('warn', 'refused', items, link('config')).map((problem) => {
-    if (problem.items) {
-      return { ...problem, count, text: t('attention.refused.many', { count }) };
-    }
-    return problem;
-  });
+  return summarize('warn', 'refused', items, link('config'), count);
 }
 
 function callProblems() {
   const { failures, sick, cutOff, failing, missing } = callFindings();
-  const moreHref = link('services');
+  const listHref = link('services');
   return [
     ...failures
       .slice(0, MAX_SEPARATE_FAILURES)
       .flatMap((failure) => summarize('bad', 'failure', [failure])),
-    ...summarize('bad', 'failure', failures.slice(MAX_SEPARATE_FAILURES), moreHref),
-    ...summarize('bad', 'sick', sick, moreHref),
-    ...summarize('bad', 'cutoff', cutOff, moreHref),
-    ...summarize('bad', 'failing', failing, moreHref),
-    ...summarize('bad', 'missing', missing, moreHref),
+    ...summarize('bad', 'failure', failures.slice(MAX_SEPARATE_FAILURES), listHref),
+    ...summarize('bad', 'sick', sick, listHref),
+    ...summarize('bad', 'cutoff', cutOff, listHref),
+    ...summarize('bad', 'failing', failing, listHref),
+    ...summarize('bad', 'missing', missing, listHref),
   ];
 }
 
@@ -289,6 +317,7 @@ function limitProblems() {
     kind: ['limit', usage.limit ?? usage.text, usage.subject, usage.principal].join(' '),
     tone: 'warn',
     text: describeLimit(usage),
+    ...remedyAt('reference/capacity.md#limits-that-come-suddenly'),
   }));
 }
 
@@ -311,6 +340,7 @@ function checkProblems() {
     kind: 'unreachable ' + finding.replica,
     tone: 'warn',
     text: t('attention.unreachable', finding),
+    ...remedyAt('reference/http-api.md#health-checks'),
   }));
 }
 
@@ -319,9 +349,10 @@ function accessProblems() {
     return [];
   }
   return accessWarnings.map((warning) => ({
-    kind: warning.code,
+    kind: 'open ' + warning.code,
     tone: 'warn',
     text: t('attention.open', warning),
+    ...remedyAt('how-to/secure.md'),
   }));
 }
 
@@ -444,24 +475,54 @@ function blockingHolders() {
 const describeCause = ({ cause }) => t('cause.LEFT.' + cause);
 
 /**
- * Returns the instances that an operator has taken out. They receive no requests until they are put
- * back.
+ * Returns the problems of instances that an operator has taken out, and that receive no requests
+ * until they are put back. If that holds for all instances of a host, the host is one problem.
  */
-function takenOutInstances(name, endpoints) {
-  return endpoints.flatMap((endpoint) => {
-    const author = takenOutBy(endpoint);
-    if (!author) {
-      return [];
+function takenOutProblems() {
+  const registered = [...endpointsByService()].flatMap(([service, endpoints]) =>
+    endpoints.filter((each) => each.registered).map((endpoint) => ({ service, endpoint })),
+  );
+  const isOut = ({ endpoint }) => takenOutBy(endpoint);
+  if (!registered.some(isOut)) {
+    return [];
+  }
+  const hosts = [];
+  const instances = [];
+  for (const [host, all] of Map.groupBy(registered, ({ endpoint }) => hostOf(endpoint.instance))) {
+    const out = all.filter(isOut);
+    if (host && out.length > 1 && !all.some(({ endpoint }) => endpoint.up)) {
+      hosts.push(describeHost(host, out));
+    } else {
+      instances.push(...out.map(describeTakenOutInstance));
     }
-    return [
-      {
-        name: name + ' ' + endpoint.place,
-        ...author,
-        note: author.reason,
-        href: link('services', [name]),
-      },
-    ];
-  });
+  }
+  return [
+    ...summarize('warn', 'out', instances, link('services')),
+    ...summarize('warn', 'host', hosts, link('hosts')),
+  ];
+}
+
+function describeHost(host, out) {
+  const authors = out.map(({ endpoint }) => takenOutBy(endpoint));
+  const reasons = [...new Set(authors.map(({ why }) => why))].join(t('list.and'));
+  const isDrained = out.some(({ endpoint }) => endpoint.instance.status === 'DRAINING');
+  return {
+    name: host,
+    state: t(isDrained ? 'attention.host.drained' : 'attention.host.out'),
+    why: reasons,
+    note: reasons,
+    href: link('hosts', [host]),
+  };
+}
+
+function describeTakenOutInstance({ service, endpoint }) {
+  const author = takenOutBy(endpoint);
+  return {
+    name: service + ' ' + endpoint.place,
+    ...author,
+    note: author.reason,
+    href: link('services', [service]),
+  };
 }
 
 function hasLostInstance(name) {
@@ -495,7 +556,6 @@ function serviceProblems() {
   const down = [];
   const onlyOneUp = [];
   const suspects = [];
-  const out = [];
   for (const [name, endpoints] of endpointsByService()) {
     const up = endpoints.filter((endpoint) => endpoint.up).length;
     const suspectCount = endpoints.filter(({ state }) => state === 'SUSPECT').length;
@@ -512,19 +572,17 @@ function serviceProblems() {
     if (suspectCount > 1) {
       suspects.push({ name, suspects: suspectCount, href });
     }
-    out.push(...takenOutInstances(name, endpoints));
   }
   // A service that stopped normally needs no attention.
   const lost = lostServices();
   const flapping = flappingInstances();
-  const moreHref = link('services');
+  const listHref = link('services');
   return [
-    ...summarize('bad', 'deserted', lost, moreHref),
-    ...summarize('bad', 'down', down, moreHref),
-    ...summarize('warn', 'flapping', flapping, moreHref),
-    ...summarize('warn', 'last', onlyOneUp, moreHref),
-    ...summarize('warn', 'suspects', suspects, moreHref),
-    ...summarize('warn', 'out', out, moreHref),
+    ...summarize('bad', 'deserted', lost, listHref),
+    ...summarize('bad', 'down', down, listHref),
+    ...summarize('warn', 'flapping', flapping, listHref),
+    ...summarize('warn', 'last', onlyOneUp, listHref),
+    ...summarize('warn', 'suspects', suspects, listHref),
   ];
 }
 

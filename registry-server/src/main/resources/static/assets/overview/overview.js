@@ -178,22 +178,10 @@ function renderLockFigures() {
   </div>`;
 }
 
-function renderProblem({ tone, text, href, items, moreHref, count = items?.length }) {
-  if (href === undefined && items === undefined) {
-    return html`<li class="note ${tone}">${text}</li>`;
-  }
-  if (items === undefined) {
-    return html`<li><a class="note ${tone}" href=${href}>${text}</a></li>`;
-  }
-  const moreLink = html`<a href=${moreHref}>${t('attention.more', { count: count - 3 })}</a>`;
-  return html`<li class="note ${tone}">
-    ${text} ${items.slice(0, 3).map(renderProblemItem)} ${count > 3 ? moreLink : nothing}
+function renderProblem({ tone, text, href, inManual }) {
+  return html`<li>
+    <a class="note ${tone}" href=${href} target=${inManual ? '_blank' : nothing}>${text}</a>
   </li>`;
-}
-
-function renderProblemItem(item) {
-  const note = item.note ? ` (${item.note})` : '';
-  return html`<a href=${item.href}>${item.name}${note}</a> `;
 }
 
 /** Returns the grouped activity entries that match the period, the kind and the search text. */
