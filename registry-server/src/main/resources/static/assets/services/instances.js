@@ -7,6 +7,7 @@ import { hasRole } from '../session.js';
 import { isNew } from '../model.js';
 import { renderCallerReports } from '../calls/reports.js';
 import { takenOutBy } from '../shared/author.js';
+import { renderRowMenu } from './row-menu.js';
 import { hostOf, metadataOf, wordsOf } from './search.js';
 import { renderStatusButtons } from './status-buttons.js';
 import '../shared/service-messages.js';
@@ -16,7 +17,7 @@ const STATE_TONES = { UP: 'good', DRAINING: 'warn', SUSPECT: 'warn', LEFT: '' };
 /** Display names of the clients, which are the same in every language. */
 const CLIENTS = { zookeeper: 'ZooKeeper', rest: 'HTTP', eureka: 'Eureka', consul: 'Consul' };
 
-/** On a phone, a table with more rows than this omits the ids and the buttons. */
+/** On a phone, a table with more rows than this omits the ids and the ages. */
 const MAX_SHORT_ROWS = 5;
 
 /**
@@ -64,7 +65,6 @@ function chooseColumns(rows, { services, oneHost, details, searchText }) {
     add('port', 'instance.port', renderPort);
   } else {
     add('name', 'instance.address', renderAddress);
-    add('host', 'view.hosts', renderHostLink);
   }
   if (services && !oneHost) {
     add('service', 'services.name', renderService);
@@ -83,9 +83,8 @@ function chooseColumns(rows, { services, oneHost, details, searchText }) {
   }
   add('age', 'instance.age', renderAge);
   add('state', 'instance.status', renderStatus);
-  if (hasRole('operator') && !searchText) {
-    add('actions', 'instance.actions', renderActions);
-  }
+  const mayAct = hasRole('operator') && !searchText;
+  add('actions', 'instance.actions', mayAct ? renderActions : renderDetailsLink);
   return columns;
 }
 
@@ -126,28 +125,25 @@ const renderClipped = (text) => html`<span class="clipped" title=${text}>${text}
 
 const renderService = ({ service }) => html`<a href=${link('services', [service])}>${service}</a>`;
 
+/** Links to the host. An instance without one, such as a copy, links to its own page. */
 function renderAddress({ service, place, instance }) {
-  const href = link('services', [service, place]);
+  const ownPage = link('services', [service, place]);
   if (instance?.address === null) {
-    return html`<a href=${href}>${t('instance.noaddress')}</a>`;
+    return html`<a href=${ownPage}>${t('instance.noaddress')}</a>`;
   }
-  const scheme = instance?.secure ? 'https://' : '';
-  return html`<a href=${href}><code>${scheme}${place}</code></a>`;
+  const address = html`<code>${instance?.secure ? 'https://' : ''}${place}</code>`;
+  const host = instance && hostOf(instance);
+  if (!host) {
+    return html`<a href=${ownPage}>${address}</a>`;
+  }
+  return html`<a href=${link('hosts', [host])} title=${t('instance.onhost', { host })}
+    >${address}</a
+  >`;
 }
 
 function renderPort({ service, place, instance }) {
   return html`<a href=${link('services', [service, place])} title=${place}
     ><code>:${instance.port}</code>${instance.secure ? ' (https)' : nothing}</a
-  >`;
-}
-
-function renderHostLink({ instance }) {
-  const host = instance && hostOf(instance);
-  if (!host) {
-    return nothing;
-  }
-  return html`<a href=${link('hosts', [host])} title=${t('instance.onhost', { host })}
-    >${t('instance.host')}</a
   >`;
 }
 
@@ -220,6 +216,19 @@ function renderMetadata(instance) {
   </ul>`;
 }
 
+function renderDetailsLink({ service, place }) {
+  const label = t('instance.page.of', { place });
+  const href = link('services', [service, place]);
+  return html`<a class="row-control" href=${href} aria-label=${label} title=${label}>›</a>`;
+}
+
 function renderActions(row) {
-  return row.state === 'LEFT' ? nothing : renderStatusButtons(row.service, row);
+  if (row.state === 'LEFT') {
+    return renderDetailsLink(row);
+  }
+  const { key, service, place } = row;
+  return renderRowMenu(key, t('instance.actions.of', { place }), [
+    html`<a href=${link('services', [service, place])}>${t('instance.page')}</a>`,
+    ...renderStatusButtons(service, row),
+  ]);
 }

@@ -99,7 +99,6 @@ export function renderStatusButtons(name, endpoint) {
   return STATUS_BUTTONS.map(
     ([key, status]) =>
       html`<button
-        class="small ${status === 'UP' ? 'quiet' : 'harm'}"
         ?disabled=${isSet(endpoint.instance, status)}
         @click=${() => askStatus(name, endpoint, key, status)}
       >

@@ -58,7 +58,7 @@ class CallGraphIT {
 	private void theLastInstanceNamesItsCallers(CallScene scene, ConsolePage console) throws Exception {
 		scene.register("legacy", 8060);
 		console.show("services/accounts");
-		console.button("Drain").click();
+		console.choose(console.main().locator("tr[data-instance]"), "Drain");
 		assertThat(console.dialog())
 			.containsText("Called by: billing (2 instances). The calls of 1 instance are unknown");
 		console.agree("Cancel");
@@ -68,7 +68,7 @@ class CallGraphIT {
 		}
 		console.show("services/maps");
 		assertThat(console.row(":8030")).containsText(MARKUP + " for");
-		console.press(console.row(":8031"), "Drain");
+		console.choose(console.row(":8031"), "Drain");
 		assertThat(console.dialog()).containsText("requests to maps may fail. Called by: consumer");
 		console.agree("Cancel");
 	}

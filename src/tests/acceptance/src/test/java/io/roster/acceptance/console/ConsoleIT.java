@@ -202,7 +202,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			List.of(tree, service, overview).forEach(ConsolePage::mark);
 			assertThat(tree.page().getByRole(AriaRole.LINK, exactly(killed))).isVisible();
 			assertThat(service.row(killed)).hasCount(1);
-			asked.press(asked.row(killed), "Drain");
+			asked.choose(asked.row(killed), "Drain");
 			asked.dialog().getByLabel("Reason").fill("does not answer");
 			kill("demo-bikesvc", 1);
 			assertThat(service.row(killed)).hasCount(0);

@@ -146,6 +146,12 @@ public final class ConsolePage implements AutoCloseable {
 		part.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(button).setExact(true)).click();
 	}
 
+	/** Opens the menu of a row, and presses one of its buttons. */
+	void choose(Locator row, String action) {
+		row.locator("button.row-control").click();
+		press(row, action);
+	}
+
 	/** Presses the button of a dialog, and waits until the dialog has gone. */
 	void agree(String button) {
 		press(dialog(), button);

@@ -134,9 +134,34 @@ class ManyInstancesIT {
 			assertThat(console.main().locator("tr.details")).containsText("rack=<b>r9</b>");
 			console.page().reload();
 			assertThat(console.text("1 of 40 match")).isVisible();
-			addresses(console).click();
+			assertThat(addresses(console)).hasAttribute("href", "#/hosts/127.1.1.9");
+			console.main().getByLabel("Actions for 127.1.1.9:8000").click();
+			console.main().getByText("Details", new Locator.GetByTextOptions().setExact(true)).click();
 			assertThat(console.main().locator("h1")).containsText("orders 127.1.1.9:8000");
 			assertThat(console.main().locator("tr.details")).containsText("HTTP");
+		}
+	}
+
+	@Test
+	void aDrainedHostIsOneFindingWithOneLink() {
+		String host = "127.3.1.1";
+		for (String service : List.of("north", "south")) {
+			register(service, host, 8000, "");
+			register(service, "127.3.1.2", 8000, "");
+		}
+		try (ConsolePage console = open("hosts/" + host)) {
+			assertThat(addresses(console)).hasCount(2);
+			Http.post(server.uri("/api/v1/hosts/" + host + "/drain"), "{\"reason\":\"new kernel\"}");
+			console.show("overview");
+			Locator finding = console.main()
+				.locator("ul.attention > li")
+				.filter(new Locator.FilterOptions().setHasText("new kernel"));
+			assertThat(finding).containsText(host);
+			assertThat(finding).not().containsText("north");
+			assertThat(finding.getByRole(AriaRole.LINK)).hasCount(1);
+		}
+		finally {
+			Http.post(server.uri("/api/v1/hosts/" + host + "/undrain"), "{}");
 		}
 	}
 

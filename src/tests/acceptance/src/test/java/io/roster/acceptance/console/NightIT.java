@@ -131,7 +131,7 @@ class NightIT {
 			assertThat(unsteady).containsText("comes and goes");
 			assertThat(unsteady.locator(".id a")).hasCount(0);
 			assertThat(unsteady.locator(".id a")).hasCount(1);
-			console.press(console.row("127.0.0.1:9792"), "Take out of service");
+			console.choose(console.row("127.0.0.1:9792"), "Take out of service");
 			assertThat(console.dialog()).containsText("It is the only instance of rentals that stays up.");
 		}
 	}

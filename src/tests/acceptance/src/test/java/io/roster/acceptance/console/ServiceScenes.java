@@ -46,12 +46,13 @@ interface ServiceScenes {
 			String id = instance.path("id").asString();
 			Locator row = console.row(id);
 			assertThat(console.text("Both stop new requests.")).isVisible();
-			console.press(row, "Drain");
+			console.choose(row, "Drain");
 			assertThat(console.dialog()).containsText("Drain 127.0.0.1:" + instance.path("port").asInt() + "?");
 			console.dialog().getByLabel("Reason").fill("new disk");
 			console.agree("Drain");
 			assertThat(row).containsText("draining");
 			assertThat(row).containsText("by anonymous · new disk");
+			assertThat(row.locator("button.row-control")).isFocused();
 			assertThat(console.main().locator("#instances")).containsText("1 of 2 up");
 			assertThat(Http.get(bikesvc()).body()).contains("\"DRAINING\"");
 			try (ConsolePage overview = open("overview")) {
@@ -59,16 +60,16 @@ interface ServiceScenes {
 						Pattern.compile("bikesvc 127.0.0.1:\\d+: draining since .+, by anonymous \\(new disk\\)"));
 			}
 
-			console.press(console.main().locator("tbody tr").filter(new Locator.FilterOptions().setHasNotText(id)),
+			console.choose(console.main().locator("tbody tr").filter(new Locator.FilterOptions().setHasNotText(id)),
 					"Drain");
 			assertThat(console.dialog()).containsText("It is the only instance of bikesvc that stays up");
 			console.press(console.dialog(), "Cancel");
-			console.press(row, "Send requests again");
+			console.choose(row, "Send requests again");
 			console.agree("Send requests again");
 			assertThat(console.main().locator("#instances")).containsText("2 of 2 up");
 			assertThat(console.main().locator("ol.events")).containsText("draining");
 
-			console.press(row, "Take out of service");
+			console.choose(row, "Take out of service");
 			console.dialog().getByLabel("Reason").fill("disk full");
 			patch(id, "{\"status\":\"OUT_OF_SERVICE\",\"reason\":\"somebody else was first\"}");
 			assertThat(console.dialog()).containsText("by anonymous (somebody else was first)");
@@ -76,18 +77,18 @@ interface ServiceScenes {
 			assertThat(console.dialog()).containsText("is out of service already");
 			console.press(console.dialog(), "Cancel");
 			assertThat(row).containsText("somebody else was first");
-			console.press(row, "Send requests again");
+			console.choose(row, "Send requests again");
 			console.agree("Send requests again");
 			assertThat(console.main().locator("#instances")).containsText("2 of 2 up");
 
 			drainWithoutTheApi("/servers/" + id);
 			assertThat(row).containsText("draining");
 			assertThat(row).not().containsText("by anonymous");
-			console.press(row, "Drain");
+			console.choose(row, "Drain");
 			console.dialog().getByLabel("Reason").fill("it must not come back by itself");
 			console.agree("Drain");
 			assertThat(row).containsText("by anonymous · it must not come back by itself");
-			console.press(row, "Send requests again");
+			console.choose(row, "Send requests again");
 			console.agree("Send requests again");
 			assertThat(console.main().locator("#instances")).containsText("2 of 2 up");
 		}
@@ -163,7 +164,7 @@ interface ServiceScenes {
 			Locator row = console.main().locator("tr[data-instance]");
 			assertThat(console.main().locator("tr.details")).not().containsText(instance.path("id").asString());
 			assertThat(row).containsText("by anonymous · a new disk");
-			console.press(row, "Send requests again");
+			console.choose(row, "Send requests again");
 			console.agree("Send requests again");
 			assertThat(row).not().containsText("draining");
 		}
@@ -174,7 +175,7 @@ interface ServiceScenes {
 		try (ConsolePage console = open("services/bikesvc")) {
 			List<Route> requests = new ArrayList<>();
 			console.page().route("**/bikesvc/instances/*", requests::add);
-			console.press(console.main().locator("tbody tr").first(), "Drain");
+			console.choose(console.main().locator("tbody tr").first(), "Drain");
 			console.dialog().getByLabel("Reason").fill("  ");
 			assertThat(console.dialog().locator("input:invalid")).hasCount(1);
 			console.dialog().getByLabel("Reason").fill("new disk");
@@ -185,7 +186,7 @@ interface ServiceScenes {
 			console.page().keyboard().press("Escape");
 			console.page().keyboard().press("Escape");
 			assertThat(console.dialog()).hasCount(0);
-			console.press(console.main().locator("tbody tr").last(), "Take out of service");
+			console.choose(console.main().locator("tbody tr").last(), "Take out of service");
 			assertThat(console.button("Cancel")).isDisabled();
 			requests.get(0)
 				.fulfill(new Route.FulfillOptions().setStatus(503).setBody("{\"detail\":\"The ensemble is away.\"}"));
@@ -199,7 +200,7 @@ interface ServiceScenes {
 		try (ConsolePage console = open("services/bikesvc")) {
 			List<Route> requests = new ArrayList<>();
 			console.page().route("**/bikesvc/instances/*", requests::add);
-			console.press(console.main().locator("tbody tr").first(), "Drain");
+			console.choose(console.main().locator("tbody tr").first(), "Drain");
 			console.dialog().getByLabel("Reason").fill("new disk");
 			console.page().clock().install();
 			console.press(console.dialog(), "Drain");
