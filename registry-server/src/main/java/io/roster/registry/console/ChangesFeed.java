@@ -1,6 +1,9 @@
 package io.roster.registry.console;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 import io.roster.coordination.Subscription;
@@ -36,14 +39,23 @@ class ChangesFeed implements ConsoleFeed {
 		});
 	}
 
-	/** The console needs the older status changes to show who set a status. */
+	/**
+	 * The console needs an older change of a status to show who set it, unless the change
+	 * is that of a host: only the earliest releases stored no author in the instance.
+	 */
 	private Changes latest() {
 		Retention recent = new Retention(LATEST);
-		return new Changes(this.log.latest()
-			.filter((change) -> change.area() != Area.ZNODE)
-			.filter((change) -> recent.test(Long.parseLong(change.revision()))
-					|| (change.area() == Area.INSTANCE && change.detail() != null))
-			.toList());
+		Set<String> registrations = new HashSet<>();
+		List<ChangeView> changes = new ArrayList<>();
+		for (ChangeView change : this.log.latest().filter((each) -> each.area() != Area.ZNODE).toList()) {
+			boolean isRecent = recent.keeps(Long.parseLong(change.revision()), change.hostChange());
+			boolean isLatestStatus = change.area() == Area.INSTANCE && change.detail() != null
+					&& registrations.add(String.valueOf(change.registration()));
+			if (isRecent || (isLatestStatus && change.hostChange() == null)) {
+				changes.add(change);
+			}
+		}
+		return new Changes(changes);
 	}
 
 	/**

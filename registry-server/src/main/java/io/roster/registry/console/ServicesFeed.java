@@ -5,6 +5,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.roster.coordination.Subscription;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
@@ -12,6 +14,7 @@ import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceEvent;
 import io.roster.discovery.directory.ServiceListener;
 import io.roster.http.stream.StreamEvent;
+import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.instances.registration.InstanceView;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +32,8 @@ import org.springframework.stereotype.Component;
 class ServicesFeed implements ConsoleFeed {
 
 	private final Directory directory;
+
+	private final ClientStates clientStates;
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
@@ -61,8 +66,12 @@ class ServicesFeed implements ConsoleFeed {
 				catalog.services()
 					.stream()
 					.map((entry) -> new ServicesView.Service(entry.name(),
-							this.directory.instances(entry.name()).instances().stream().map(InstanceView::of).toList()))
+							this.directory.instances(entry.name()).instances().stream().map(this::toView).toList()))
 					.toList());
+	}
+
+	private ConsoleInstance toView(Instance instance) {
+		return new ConsoleInstance(InstanceView.of(instance), this.clientStates.ipAddress(instance));
 	}
 
 	/**
@@ -96,6 +105,10 @@ class ServicesFeed implements ConsoleFeed {
 		public void onEvent(ServiceEvent event) {
 			if (event instanceof ServiceEvent.Added added) {
 				sendInstanceChange("added", event, added.instance());
+				if (ServicesFeed.this.clientStates.isIpAddressPending(added.instance())) {
+					CompletableFuture<Void> unused = ServicesFeed.this.clientStates.caughtUp()
+						.thenRun(() -> sendAgain(added));
+				}
 			}
 			else if (event instanceof ServiceEvent.Updated updated) {
 				sendInstanceChange("updated", event, updated.after());
@@ -110,7 +123,20 @@ class ServicesFeed implements ConsoleFeed {
 
 		private void sendInstanceChange(String change, ServiceEvent event, Instance instance) {
 			this.events.accept(new StreamEvent("instance", null,
-					() -> new InstanceChange(change, event.revision(), InstanceView.of(instance))));
+					() -> new InstanceChange(change, event.revision(), toView(instance))));
+		}
+
+		/** Sends the current state, because later events may already have been sent. */
+		private void sendAgain(ServiceEvent.Added added) {
+			Instance instance = added.instance();
+			this.events.accept(new StreamEvent("instance", null, () -> {
+				for (Instance current : ServicesFeed.this.directory.instances(instance.name()).instances()) {
+					if (current.path().equals(instance.path())) {
+						return new InstanceChange("updated", added.revision(), toView(current));
+					}
+				}
+				return new InstanceChange("removed", added.revision(), toView(instance));
+			}));
 		}
 
 	}
@@ -123,7 +149,18 @@ class ServicesFeed implements ConsoleFeed {
 	 * @param instance the current state of the instance, or its last state if it was
 	 * removed
 	 */
-	record InstanceChange(String change, String revision, InstanceView instance) {
+	record InstanceChange(String change, String revision, ConsoleInstance instance) {
+	}
+
+	/**
+	 * An instance, with what the console needs beyond the API's fields.
+	 *
+	 * @param view the fields of the API
+	 * @param ipAddress the IP address that a client of Eureka has sent beside its host
+	 * name
+	 */
+	record ConsoleInstance(@JsonUnwrapped InstanceView view,
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String ipAddress) {
 	}
 
 	/**
@@ -138,7 +175,7 @@ class ServicesFeed implements ConsoleFeed {
 	 */
 	record ServicesView(boolean loaded, String revision, boolean stale, long ageMs, List<Service> services) {
 
-		record Service(String name, List<InstanceView> instances) {
+		record Service(String name, List<ConsoleInstance> instances) {
 		}
 
 	}

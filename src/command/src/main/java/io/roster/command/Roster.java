@@ -22,6 +22,7 @@ import io.roster.command.locks.LockCommand;
 import io.roster.command.locks.LocksCommand;
 import io.roster.command.locks.RevokeCommand;
 import io.roster.command.services.DrainCommand;
+import io.roster.command.services.HostsCommand;
 import io.roster.command.services.LanesCommand;
 import io.roster.command.services.ServicesCommand;
 import io.roster.command.services.UndrainCommand;
@@ -66,6 +67,7 @@ public final class Roster implements RootCommand {
 		COMMANDS.put("status", StatusCommand::new);
 		COMMANDS.put("events", EventsCommand::new);
 		COMMANDS.put("services", ServicesCommand::new);
+		COMMANDS.put("hosts", HostsCommand::new);
 		COMMANDS.put("drain", DrainCommand::new);
 		COMMANDS.put("undrain", UndrainCommand::new);
 		COMMANDS.put("lanes", LanesCommand::new);

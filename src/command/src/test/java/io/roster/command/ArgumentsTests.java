@@ -46,6 +46,7 @@ class ArgumentsTests {
 			drain bikesvc a --force              | --force works only with --host
 			undrain bikesvc a --dry-run          | --dry-run works only with --host
 			undrain bikesvc a --out-of-service   | --out-of-service works only with --host
+			events maps --host a                 | either NAME or --host
 			drain --host=                        | --host needs an address
 			drain --host ..                      | --host needs an address
 			drain --host a --host b              | only once

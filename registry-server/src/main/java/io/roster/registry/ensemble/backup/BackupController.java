@@ -8,6 +8,7 @@ import java.time.Clock;
 
 import io.roster.coordination.Coordination;
 import io.roster.ensemble.EmbeddedMember;
+import io.roster.http.access.AuditLog;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.ensemble.backup.MemberArchive.LogState;
@@ -119,6 +120,7 @@ class BackupController {
 			@Parameter(description = "List all paths, and not the first 100.") @RequestParam(
 					defaultValue = "false") boolean all,
 			HttpServletRequest request) throws IOException, KeeperException, InterruptedException {
+		request.setAttribute(AuditLog.DRY_RUN, dryRun);
 		Author author = Author.of(request, reason);
 		String selectedPath = "/";
 		if (path != null) {

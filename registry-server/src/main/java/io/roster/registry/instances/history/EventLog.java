@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -136,6 +137,19 @@ final class EventLog {
 	 */
 	synchronized List<HistoryEvent> findRecent(int limit) {
 		return this.ordered.descendingSet().stream().limit(limit).map(EventRecord::toHistoryEvent).toList();
+	}
+
+	/**
+	 * Returns the most recent events of the instances with a wanted address, newest
+	 * first.
+	 */
+	synchronized List<HistoryEvent> findRecent(int limit, Predicate<String> isWantedAddress) {
+		return this.ordered.descendingSet()
+			.stream()
+			.filter((event) -> event.address() != null && isWantedAddress.test(event.address()))
+			.limit(limit)
+			.map(EventRecord::toHistoryEvent)
+			.toList();
 	}
 
 }

@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
@@ -20,6 +21,7 @@ import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.registry.instances.history.InstanceEvents.Observation;
 import io.roster.registry.instances.history.InstanceEvents.KnownInstance;
+import io.roster.registry.shared.problem.Problem;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
 
@@ -159,6 +161,18 @@ public final class InstanceHistory implements AutoCloseable {
 	 */
 	public List<HistoryEvent> recent(int limit) {
 		return this.events.findRecent(limit);
+	}
+
+	/**
+	 * Returns the most recent events of some addresses. Fails with
+	 * {@link Problem#NOT_READ_YET} if the history has not been loaded yet.
+	 * @param limit the maximum number of events
+	 * @param isWantedAddress tests the address of an instance, without the port
+	 * @return the events, newest first
+	 */
+	public List<HistoryEvent> recent(int limit, Predicate<String> isWantedAddress) {
+		Problem.requireLoaded(this.loaded, () -> null);
+		return this.events.findRecent(limit, isWantedAddress);
 	}
 
 	/**

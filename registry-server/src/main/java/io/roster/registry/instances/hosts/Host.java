@@ -7,10 +7,12 @@ import java.util.regex.Pattern;
 
 import io.roster.discovery.Instance;
 import io.roster.registry.instances.registration.RegistrationKey;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A machine, identified by the address that its instances have registered. No name is
- * resolved, so a machine's name and its IP address are two hosts.
+ * resolved, so a machine's name and its IP address are two hosts. A client of Eureka that
+ * has sent both runs on both.
  */
 final class Host {
 
@@ -30,10 +32,9 @@ final class Host {
 		return this.name;
 	}
 
-	/** Returns whether the instance is one of this registry, and runs on this host. */
-	boolean runs(Instance instance) {
-		String address = instance.address();
-		return address != null && canonical(address).equals(this.canonicalName) && !isCopy(instance);
+	/** Returns whether the address is a spelling of this host. */
+	boolean has(@Nullable String address) {
+		return address != null && canonical(address).equals(this.canonicalName);
 	}
 
 	/**
@@ -44,7 +45,8 @@ final class Host {
 		return RegistrationKey.clientOf(instance.registrationId()).equals(RegistrationKey.IMPORT);
 	}
 
-	private static String canonical(String address) {
+	/** Returns a text that is equal for all spellings of an address. */
+	static String canonical(String address) {
 		String text = address.strip().toLowerCase(Locale.ROOT);
 		if (text.startsWith("[") && text.endsWith("]")) {
 			text = text.substring(1, text.length() - 1);

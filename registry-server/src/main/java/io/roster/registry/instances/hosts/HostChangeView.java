@@ -6,6 +6,7 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instances.registration.InstanceView;
+import io.roster.registry.instances.registration.StatusSetting;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +19,8 @@ record HostChangeView(@Schema(description = "The address", example = "10.20.1.3"
 		@Schema(description = "The wanted status") InstanceStatus status,
 		@Schema(description = "The services that a forced drain leaves without a usable instance",
 				example = "[]") List<String> lastOf,
-		@Schema(description = "All instances of the host, by service and port") List<Line> instances) {
+		@Schema(description = "All instances of the host, by service and port") List<Line> instances,
+		@Schema(description = "The instances that had expired with the status of an operator. Empty for a drain") List<AbsentLine> absent) {
 
 	/**
 	 * What has happened to one instance.
@@ -27,16 +29,32 @@ record HostChangeView(@Schema(description = "The address", example = "10.20.1.3"
 	record Line(@Schema(description = "In a dry run, what would happen") Outcome outcome, @Schema(
 			description = "Why it has failed",
 			example = "The instance is no longer registered.") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String problem,
-			InstanceView instance) {
+			InstanceView instance,
+			@Schema(description = "The operator whose status is removed. null if none is") @Nullable StatusSetting removedSetting) {
 
-		static Line of(Outcome outcome, Instance instance) {
-			return new Line(outcome, null, InstanceView.of(instance));
+		static Line unchanged(Instance instance) {
+			return new Line(Outcome.UNCHANGED, null, InstanceView.of(instance), null);
+		}
+
+		static Line changed(Instance before, Instance after) {
+			return new Line(Outcome.CHANGED, null, InstanceView.of(after), StatusSetting.of(before));
 		}
 
 		static Line failed(Instance instance, String problem) {
-			return new Line(Outcome.FAILED, problem, InstanceView.of(instance));
+			return new Line(Outcome.FAILED, problem, InstanceView.of(instance), null);
 		}
 
+	}
+
+	/**
+	 * What has happened to one absent instance.
+	 */
+	@Schema(name = "HostChangeAbsentLine", description = "What has happened to one absent instance.")
+	record AbsentLine(@Schema(description = "In a dry run, what would happen") Outcome outcome, @Schema(
+			description = "Why it has failed",
+			example = "ZooKeeper has not confirmed the change.") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String problem,
+			AbsentInstanceView instance,
+			@Schema(description = "The operator whose status is removed. null if none is") @Nullable StatusSetting removedSetting) {
 	}
 
 	enum Outcome {

@@ -4,9 +4,12 @@ import java.util.List;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
+import io.roster.http.access.AuditLog;
+import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.hosts.HostDrains.Change;
 import io.roster.registry.instances.registration.InstanceView;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.HostChangeId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -24,26 +27,39 @@ import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * REST controller that lists and drains the instances of a host.
+ * REST controller that lists hosts, and lists and drains the instances of a host.
  */
 @Tag(name = "Hosts",
 		description = "A host is the whole address that instances have registered, without the port. No name is "
-				+ "resolved. Instances in lanes count, and copies from other registries do not.")
+				+ "resolved, but a client of Eureka is also found by its ipAddr. Instances in lanes count, "
+				+ "and copies from other registries do not.")
 @RestController
-@RequestMapping("/api/v1/hosts/{host}")
+@RequestMapping("/api/v1/hosts")
 @RequiredArgsConstructor
 class HostController {
 
+	private static final int MAX_EVENTS = 1000;
+
 	private final Directory directory;
+
+	private final Hosts hosts;
 
 	private final HostDrains drains;
 
+	@Operation(summary = "List the hosts",
+			description = "Returns each address with registered or absent instances, and who has drained it.")
+	@GetMapping
+	HostsView hosts() {
+		return new HostsView(this.directory.stale(), this.hosts.summaries());
+	}
+
 	@Operation(summary = "List the instances of a host")
 	@ApiResponse(responseCode = "404", description = "The host has no instances.")
-	@GetMapping
+	@GetMapping("/{host}")
 	HostView host(@PathVariable String host) {
 		Host wanted = new Host(host);
-		List<InstanceView> instances = HostSurvey.of(wanted, this.directory)
+		List<InstanceView> instances = this.hosts.survey(wanted)
+			.requireInstances()
 			.instances()
 			.stream()
 			.map(InstanceView::of)
@@ -51,32 +67,61 @@ class HostController {
 		return new HostView(wanted.name(), this.directory.stale(), instances);
 	}
 
+	@Operation(summary = "Show what ran on a host",
+			description = "Returns the latest 1,000 events of its instances, and the absent instances. These have "
+					+ "registered over HTTP, and have expired with the status of an operator.")
+	@GetMapping("/{host}/history")
+	HostHistoryView hostHistory(@PathVariable String host) {
+		HostSurvey survey = this.hosts.survey(new Host(host));
+		List<HistoryEvent> events = this.hosts.events(survey, MAX_EVENTS + 1);
+		return new HostHistoryView(survey.host().name(), events.stream().limit(MAX_EVENTS).toList(),
+				events.size() > MAX_EVENTS, survey.absent().stream().map(AbsentInstanceView::of).toList());
+	}
+
 	@Operation(summary = "Drain a host",
 			description = "Changes the instances that are UP. Look for the outcome FAILED in the answer. Drains of "
 					+ "hosts take turns, so two of them cannot take the last instances of a service together.")
 	@ApiResponse(responseCode = "404", description = "The host has no instances to drain.")
 	@ApiResponse(responseCode = "409", description = "The services in `services` would have no usable instance left.")
-	@PostMapping("/drain")
+	@PostMapping("/{host}/drain")
 	HostChangeView drain(@PathVariable String host, @RequestBody DrainBody body, HttpServletRequest request)
 			throws Exception {
 		InstanceStatus status = isSet(body.outOfService()) ? InstanceStatus.OUT_OF_SERVICE : InstanceStatus.DRAINING;
-		Change change = new Change(new Host(host), status, Author.of(request, body.reason()), isSet(body.dryRun()));
+		Change change = createChange(host, status, body.reason(), isSet(body.dryRun()), request);
 		return this.drains.drain(change, isSet(body.force()));
 	}
 
 	@Operation(summary = "Put a host back into service",
-			description = "Changes the instances that an operator has drained.")
-	@ApiResponse(responseCode = "404", description = "The host has no instances.")
-	@PostMapping("/undrain")
+			description = "Changes the instances that an operator has drained, also the absent ones.")
+	@ApiResponse(responseCode = "404", description = "The host has neither registered nor absent instances.")
+	@PostMapping("/{host}/undrain")
 	HostChangeView undrain(@PathVariable String host, @RequestBody UndrainBody body, HttpServletRequest request)
 			throws KeeperException, InterruptedException {
-		Change change = new Change(new Host(host), InstanceStatus.UP, Author.of(request, body.reason()),
-				isSet(body.dryRun()));
+		Change change = createChange(host, InstanceStatus.UP, body.reason(), isSet(body.dryRun()), request);
 		return this.drains.undrain(change, isSet(body.outOfService()));
+	}
+
+	private static Change createChange(String host, InstanceStatus status, @Nullable String reason, boolean dryRun,
+			HttpServletRequest request) {
+		request.setAttribute(AuditLog.DRY_RUN, dryRun);
+		return new Change(new Host(host), status, Author.of(request, reason), dryRun, HostChangeId.create());
 	}
 
 	private static boolean isSet(@Nullable Boolean option) {
 		return Boolean.TRUE.equals(option);
+	}
+
+	@Schema(name = "Hosts", description = "All hosts.")
+	record HostsView(@Schema(
+			description = "Whether the list may be out of date, because ZooKeeper is unreachable") boolean stale,
+			@Schema(description = "By address, as text") List<HostSummary> hosts) {
+	}
+
+	@Schema(name = "HostHistory", description = "What ran on a host.")
+	record HostHistoryView(@Schema(description = "The address", example = "10.20.1.3") String host,
+			@Schema(description = "The latest first") List<HistoryEvent> events,
+			@Schema(description = "Whether older events were left out") boolean more,
+			@Schema(description = "By service and port") List<AbsentInstanceView> absent) {
 	}
 
 	@Schema(name = "Host", description = "The instances of a host.")

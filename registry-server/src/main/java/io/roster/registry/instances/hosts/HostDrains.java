@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
@@ -14,11 +15,15 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.hosts.HostChangeView.AbsentLine;
 import io.roster.registry.instances.hosts.HostChangeView.Line;
 import io.roster.registry.instances.hosts.HostChangeView.Outcome;
+import io.roster.registry.instances.registration.AbsentInstance;
+import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.instances.registration.OperatorEdits;
 import io.roster.registry.shared.BoundedCall;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.HostChangeId;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
@@ -45,6 +50,10 @@ class HostDrains {
 
 	private final DrainTurns turns;
 
+	private final Hosts hosts;
+
+	private final ClientStates clientStates;
+
 	/**
 	 * Gives the wanted status to the instances that are {@code UP}.
 	 * @param force whether a service may be left without a usable instance
@@ -54,7 +63,7 @@ class HostDrains {
 	}
 
 	private HostChangeView checkAndDrain(Change change, boolean force) throws KeeperException, InterruptedException {
-		HostSurvey survey = survey(change.host());
+		HostSurvey survey = survey(change.host()).requireInstances();
 		List<String> dependent = survey.dependentServices();
 		if (!dependent.isEmpty() && !force) {
 			throw Problem.LAST_INSTANCES
@@ -62,43 +71,74 @@ class HostDrains {
 						String.join(", ", dependent)))
 				.with("services", dependent);
 		}
-		return apply(change, survey, dependent, (instance) -> instance.status() == InstanceStatus.UP);
+		List<Line> lines = apply(change, survey, (instance) -> instance.status() == InstanceStatus.UP);
+		return change.toView(dependent, lines, List.of());
 	}
 
 	/**
-	 * Removes the status that an operator has set. An instance that drains itself while
-	 * it stops, or that fails its health check, is left alone.
+	 * Removes the status that an operator has set, also from absent instances. An
+	 * instance that drains itself while it stops, or that fails its health check, is left
+	 * alone.
 	 * @param alsoOutOfService whether to remove {@code OUT_OF_SERVICE}, too
 	 */
 	HostChangeView undrain(Change change, boolean alsoOutOfService) throws KeeperException, InterruptedException {
-		return apply(change, survey(change.host()), List.of(), (instance) -> this.edits.hasOperatorStatus(instance)
-				&& (alsoOutOfService || instance.status() == InstanceStatus.DRAINING));
+		HostSurvey survey = survey(change.host());
+		if (survey.absent().isEmpty()) {
+			survey.requireInstances();
+		}
+		Predicate<InstanceStatus> isMeant = (status) -> alsoOutOfService || status == InstanceStatus.DRAINING;
+		// Absent instances come first, because their programs may be starting right now.
+		List<AbsentLine> absent = applyToAll(survey.absent(),
+				(instance) -> removeStatus(change, instance, isMeant.test(instance.status())));
+		List<Line> lines = apply(change, survey,
+				(instance) -> this.edits.hasOperatorStatus(instance) && isMeant.test(instance.status()));
+		return change.toView(List.of(), lines, absent);
 	}
 
 	/** The directory must include what was just drained at another replica. */
 	private HostSurvey survey(Host host) throws KeeperException, InterruptedException {
 		BoundedCall.await(Znodes.of(this.coordination).sync().thenCompose((synced) -> {
 			synced.requireSuccess();
-			return this.directory.caughtUp();
+			return CompletableFuture.allOf(this.directory.caughtUp(), this.clientStates.caughtUp());
 		}), CATCH_UP_TIMEOUT);
 		if (this.directory.stale()) {
 			throw new ProblemException(
 					Problem.ENSEMBLE_UNREACHABLE.because("The instances are not current; nothing was changed."), 1);
 		}
-		return HostSurvey.of(host, this.directory);
+		Problem.requireLoaded(this.clientStates.loaded(), () -> null);
+		return this.hosts.survey(host);
 	}
 
-	private HostChangeView apply(Change change, HostSurvey survey, List<String> lastOf, Predicate<Instance> isMeant) {
-		List<CompletableFuture<Line>> lines = new ArrayList<>();
-		for (Instance instance : survey.instances()) {
+	private List<Line> apply(Change change, HostSurvey survey, Predicate<Instance> isMeant) {
+		return applyToAll(survey.instances(), (instance) -> isMeant.test(instance) ? apply(change, instance)
+				: CompletableFuture.completedFuture(Line.unchanged(instance)));
+	}
+
+	private static <I, L> List<L> applyToAll(List<I> instances, Function<I, CompletableFuture<L>> write) {
+		List<CompletableFuture<L>> lines = new ArrayList<>();
+		for (I instance : instances) {
 			if (lines.size() >= MAX_WRITES_IN_FLIGHT) {
 				lines.get(lines.size() - MAX_WRITES_IN_FLIGHT).join();
 			}
-			lines.add(isMeant.test(instance) ? apply(change, instance)
-					: CompletableFuture.completedFuture(Line.of(Outcome.UNCHANGED, instance)));
+			lines.add(write.apply(instance));
 		}
-		return new HostChangeView(change.host().name(), change.dryRun(), change.status(), lastOf,
-				lines.stream().map(CompletableFuture::join).toList());
+		return lines.stream().map(CompletableFuture::join).toList();
+	}
+
+	private CompletableFuture<AbsentLine> removeStatus(Change change, AbsentInstance instance, boolean isMeant) {
+		AbsentInstanceView before = AbsentInstanceView.of(instance);
+		if (!isMeant) {
+			return CompletableFuture.completedFuture(new AbsentLine(Outcome.UNCHANGED, null, before, null));
+		}
+		if (change.dryRun()) {
+			return CompletableFuture.completedFuture(new AbsentLine(Outcome.CHANGED, null, before, instance.setting()));
+		}
+		return this.edits.removeStatus(instance, change.author(), change.id()).handle((done, failure) -> {
+			if (failure != null) {
+				return new AbsentLine(Outcome.FAILED, describe(failure), before, null);
+			}
+			return new AbsentLine(Outcome.CHANGED, null, before.withoutStatus(), instance.setting());
+		});
 	}
 
 	private CompletableFuture<Line> apply(Change change, Instance instance) {
@@ -108,19 +148,20 @@ class HostDrains {
 		}
 		if (change.dryRun()) {
 			return this.edits.checkEditable(instance)
-				.handle((done, failure) -> (failure == null) ? Line.of(Outcome.CHANGED, instance)
+				.handle((done, failure) -> (failure == null) ? Line.changed(instance, instance)
 						: Line.failed(instance, describe(failure)));
 		}
-		return this.edits.setStatus(instance, change.status(), change.author()).handle((edited, failure) -> {
-			if (failure != null) {
-				return Line.failed(instance, describe(failure));
-			}
-			if (edited.status() != change.status()) {
-				return Line.failed(edited,
-						"Its own status or its health check keeps it from being " + change.status() + ".");
-			}
-			return Line.of(Outcome.CHANGED, edited);
-		});
+		return this.edits.setStatus(instance, change.status(), change.author(), change.id())
+			.handle((edited, failure) -> {
+				if (failure != null) {
+					return Line.failed(instance, describe(failure));
+				}
+				if (edited.status() != change.status()) {
+					return Line.failed(edited,
+							"Its own status or its health check keeps it from being " + change.status() + ".");
+				}
+				return Line.changed(instance, edited);
+			});
 	}
 
 	private static String describe(Throwable failure) {
@@ -141,7 +182,12 @@ class HostDrains {
 	/**
 	 * A request to change the instances of a host.
 	 */
-	record Change(Host host, InstanceStatus status, Author author, boolean dryRun) {
+	record Change(Host host, InstanceStatus status, Author author, boolean dryRun, HostChangeId id) {
+
+		HostChangeView toView(List<String> lastOf, List<Line> lines, List<AbsentLine> absent) {
+			return new HostChangeView(this.host.name(), this.dryRun, this.status, lastOf, lines, absent);
+		}
+
 	}
 
 }

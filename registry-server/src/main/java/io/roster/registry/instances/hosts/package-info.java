@@ -1,5 +1,5 @@
 /**
- * Finds the instances of one machine, and drains them together. Begin with
+ * Lists the machines, finds the instances of one, and drains them together. Begin with
  * {@code HostController}.
  */
 @NullMarked

@@ -3,6 +3,7 @@ package io.roster.registry.instances.registration;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicLong;
@@ -34,6 +35,8 @@ import org.springframework.stereotype.Component;
  */
 @Component
 public final class ClientStates implements AutoCloseable {
+
+	private static final String EUREKA = "eureka";
 
 	private final Mirror records;
 
@@ -138,6 +141,44 @@ public final class ClientStates implements AutoCloseable {
 	public @Nullable JsonNode fields(Instance instance) {
 		ClientState state = state(instance);
 		return (state != null) ? state.fields() : null;
+	}
+
+	/**
+	 * Returns the IP address that a client of Eureka has sent beside its host name.
+	 * @param instance an instance from a directory
+	 * @return the address, or {@code null} if the instance has no second address
+	 */
+	public @Nullable String ipAddress(Instance instance) {
+		JsonNode fields = isOfEureka(instance) ? fields(instance) : null;
+		return (fields != null) ? ipAddressIn(fields, instance.address()) : null;
+	}
+
+	/**
+	 * Returns whether the instance may have an {@link #ipAddress} in a record that the
+	 * mirror does not have yet.
+	 * @param instance an instance from a directory
+	 * @return {@code true} if the caller should ask again once it has {@link #caughtUp()}
+	 */
+	public boolean isIpAddressPending(Instance instance) {
+		return isOfEureka(instance) && !isRecorded(String.valueOf(instance.registrationId()), instance.czxid());
+	}
+
+	private static boolean isOfEureka(Instance instance) {
+		return RegistrationKey.clientOf(instance.registrationId()).equals(EUREKA);
+	}
+
+	static @Nullable String ipAddressIn(JsonNode fields, @Nullable String address) {
+		String ipAddress = fields.path("ipAddr").asString("");
+		return (ipAddress.isEmpty() || ipAddress.equalsIgnoreCase(address)) ? null : ipAddress;
+	}
+
+	/**
+	 * Returns a future that completes when the mirror has all changes that ZooKeeper has
+	 * announced to this replica.
+	 * @return the future
+	 */
+	public CompletableFuture<Void> caughtUp() {
+		return this.records.caughtUp();
 	}
 
 	/**

@@ -20,6 +20,7 @@ import io.roster.registry.instances.registration.ClientStates.ClientState;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
+import io.roster.registry.shared.changes.HostChangeId;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
@@ -45,16 +46,35 @@ public class OperatorEdits {
 	private final ChangeLog changeLog;
 
 	/**
-	 * Sets the status of an instance, and records who did so.
+	 * Sets the status of one instance of a host, and records who did so.
 	 * @param instance an instance from the directory
 	 * @param status the new status. {@code UP} removes the operator's status
 	 * @param author the operator
+	 * @param id the change of the host
 	 * @return a future with the changed instance, which completes once this replica sees
 	 * the change. It fails with a {@link ProblemException} if the instance is gone or has
 	 * a format without a status
 	 */
-	public CompletableFuture<Instance> setStatus(Instance instance, InstanceStatus status, Author author) {
-		return edit(instance, new InstanceEdit(status, StatusSetting.entries(status, author, Instant.now())), author);
+	public CompletableFuture<Instance> setStatus(Instance instance, InstanceStatus status, Author author,
+			HostChangeId id) {
+		InstanceEdit edit = new InstanceEdit(status, StatusSetting.entries(status, author, Instant.now()));
+		Op changeLogEntry = this.changeLog.toOperation(toEntry(instance, edit, author), id);
+		return withProblems(instance, write(instance, edit, changeLogEntry));
+	}
+
+	/**
+	 * Removes the status of an absent instance of a host, and records who did so.
+	 * @param instance the instance
+	 * @param author the operator
+	 * @param id the change of the host
+	 * @return a future that completes once this replica sees the change. It fails with a
+	 * {@link ProblemException} if the instance has returned
+	 */
+	public CompletableFuture<Void> removeStatus(AbsentInstance instance, Author author, HostChangeId id) {
+		String registrationId = instance.registrationId();
+		ChangeLogEntry entry = ChangeLogEntry.ofInstance(RegistrationRecord.path(registrationId), instance.name(),
+				InstanceStatus.UP.name(), instance.address() + ":" + instance.port(), registrationId, author);
+		return this.registrations.removeRetainedStatus(registrationId, this.changeLog.toOperation(entry, id));
 	}
 
 	/**
@@ -82,11 +102,15 @@ public class OperatorEdits {
 
 	/** Applies any edit, with the result of {@link #setStatus}. */
 	CompletableFuture<Instance> edit(Instance instance, InstanceEdit edit, Author author) {
+		Op changeLogEntry = this.changeLog.toOperation(toEntry(instance, edit, author));
+		return withProblems(instance, write(instance, edit, changeLogEntry));
+	}
+
+	private static ChangeLogEntry toEntry(Instance instance, InstanceEdit edit, Author author) {
 		String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port() : null;
 		String status = (edit.status() != null) ? edit.status().name() : null;
-		Op changeLogEntry = this.changeLog.toOperation(ChangeLogEntry.ofInstance(instance.path(), instance.name(),
-				status, endpoint, InstanceView.registrationOf(instance), author));
-		return withProblems(instance, write(instance, edit, changeLogEntry));
+		return ChangeLogEntry.ofInstance(instance.path(), instance.name(), status, endpoint,
+				InstanceView.registrationOf(instance), author);
 	}
 
 	/**

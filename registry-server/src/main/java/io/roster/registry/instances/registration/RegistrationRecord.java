@@ -230,6 +230,21 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	}
 
 	/**
+	 * Returns this record of an expired instance without the operator's status, or
+	 * {@code null} if it retains no other edits.
+	 */
+	@Nullable RegistrationRecord withoutRetainedStatus() {
+		ClientData away = Objects.requireNonNull(this.client);
+		Map<String, @Nullable String> edits = new TreeMap<>(away.edits);
+		StatusSetting.KEYS.forEach(edits::remove);
+		if (edits.isEmpty()) {
+			return null;
+		}
+		return copy(this.ttlMs, this.principal, this.principalType, away.copy(null, null, List.of(), edits, true),
+				this.former);
+	}
+
+	/**
 	 * The last address and owner of an expired instance. The record itself then has no
 	 * owner, so that any principal can register the id again.
 	 *

@@ -386,6 +386,15 @@ public final class Registrations {
 	}
 
 	/**
+	 * Removes the operator's status of an expired instance, in one transaction with the
+	 * given operation. The future fails if the instance has returned.
+	 */
+	CompletableFuture<Void> removeRetainedStatus(String registrationId, Op additionalOp) {
+		return change(registrationId, null,
+				(found, isLastTry) -> found.planRetainedStatusRemoval().precededBy(List.of(additionalOp)));
+	}
+
+	/**
 	 * Renews an instance for another TTL. Skips the write if this replica wrote the
 	 * record less than a third of the TTL ago.
 	 * @param id the name of the instance znode

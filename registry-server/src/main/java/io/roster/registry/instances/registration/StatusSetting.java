@@ -55,11 +55,15 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 * has set its status
 	 */
 	public static @Nullable StatusSetting of(Instance instance) {
-		String by = instance.metadata().get(BY);
-		if (by == null || instance.status() == InstanceStatus.UP) {
+		return (instance.status() != InstanceStatus.UP) ? read(instance.metadata()) : null;
+	}
+
+	static @Nullable StatusSetting read(Map<String, String> metadata) {
+		String by = metadata.get(BY);
+		if (by == null) {
 			return null;
 		}
-		return new StatusSetting(parseTime(instance.metadata().get(AT)), by, instance.metadata().get(REASON));
+		return new StatusSetting(parseTime(metadata.get(AT)), by, metadata.get(REASON));
 	}
 
 	private static @Nullable Instant parseTime(@Nullable String text) {

@@ -349,6 +349,21 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 		return new RegistrationPlan(Kind.CHANGE, ops, result);
 	}
 
+	/**
+	 * Plans the removal of the status that the record of an expired instance retains. The
+	 * record stays only if operators have also edited the metadata.
+	 * @throws ProblemException if the instance has returned, or the record is gone
+	 */
+	RegistrationPlan planRetainedStatusRemoval() {
+		if (this.record == null || !isExpired()) {
+			throw Problem.INSTANCE_GONE.exception("Its registration has changed in the meantime.");
+		}
+		StoredRegistration result = withoutInstances(this.record.withoutRetainedStatus());
+		Op op = (result.record != null) ? writeRecordOp(result)
+				: Op.delete(String.valueOf(this.recordPath), version(this.recordNode));
+		return new RegistrationPlan(Kind.CHANGE, List.of(op), result);
+	}
+
 	/** An argument is {@code null} if the plan deletes that znode. */
 	private StoredRegistration with(@Nullable Node instance, @Nullable RegistrationRecord record, List<Node> orphans) {
 		Node node = (record != null) ? plannedNode(String.valueOf(this.recordPath), record.bytes()) : null;

@@ -31,10 +31,11 @@ import org.springframework.stereotype.Component;
 @Component
 public class ChangeLog {
 
-	/** The number of entries and of transactions for the {@link Retention}. */
+	/** The number of entries and of steps for the {@link Retention}. */
 	private static final int RETAINED = 1000;
 
-	static final int MAX_RECORDS = RETAINED + RETAINED * Retention.ENTRIES_PER_TRANSACTION;
+	/** The maximum number of records of one area. */
+	static final int MAX_RECORDS = RETAINED + RETAINED * Retention.ENTRIES_PER_STEP;
 
 	private static final String ROOT = ZnodeRoots.ROSTER + "/changes";
 
@@ -59,6 +60,17 @@ public class ChangeLog {
 	 */
 	public Op toOperation(ChangeLogEntry change) {
 		return this.journal.append("change-", this.json.writeValueAsBytes(change));
+	}
+
+	/**
+	 * Returns the operation that records one part of the change of a host, like
+	 * {@link #toOperation(ChangeLogEntry)}.
+	 * @param change the change of one instance
+	 * @param id the id that all parts share
+	 * @return the operation
+	 */
+	public Op toOperation(ChangeLogEntry change, HostChangeId id) {
+		return this.journal.append(id.recordPrefix(), this.json.writeValueAsBytes(change));
 	}
 
 	/**
@@ -116,7 +128,8 @@ public class ChangeLog {
 		}
 		try {
 			ChangeLogEntry change = this.json.readValue(data, ChangeLogEntry.class);
-			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change));
+			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change,
+					HostChangeId.valueIn(node.name())));
 		}
 		catch (JacksonException ex) {
 			log.debug("{} does not contain a valid change record", node.path(), ex);
@@ -131,7 +144,7 @@ public class ChangeLog {
 	@Scheduled(fixedDelay = 60_000)
 	void deleteOldest() {
 		Retention retention = new Retention(RETAINED);
-		this.journal.retain((record) -> retention.test(record.czxid()));
+		this.journal.retain((record) -> retention.keeps(record.czxid(), HostChangeId.valueIn(record.name())));
 	}
 
 	@PreDestroy

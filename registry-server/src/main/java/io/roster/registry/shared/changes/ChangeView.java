@@ -29,12 +29,14 @@ public record ChangeView(
 		@Schema(description = "The first 100 characters of the property's new value. null if it was deleted",
 				example = "2.75") @Nullable String value,
 		@Schema(description = "The principal. anonymous if the server has no credentials", example = "ann") String by,
-		@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason) {
+		@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason,
+		@Schema(description = "The same for all changes of one drain or undrain of a host. null for other changes",
+				example = "3f9a1c07be52") @Nullable String hostChange) {
 
-	static ChangeView of(long revision, Instant at, ChangeLogEntry change) {
+	static ChangeView of(long revision, Instant at, ChangeLogEntry change, @Nullable String hostChange) {
 		return new ChangeView(Long.toString(revision), at, change.area(), change.action(), change.path(), change.name(),
 				change.detail(), change.endpoint(), change.registration(), change.before(), change.value(), change.by(),
-				change.reason());
+				change.reason(), hostChange);
 	}
 
 }

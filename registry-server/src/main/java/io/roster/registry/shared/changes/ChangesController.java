@@ -35,8 +35,8 @@ class ChangesController {
 	@Operation(summary = "List the changes of operators",
 			description = "Returns who changed the status of an instance, the configuration, a share or a znode over this "
 					+ "API, when, and why. The latest change comes first. The last 1,000 changes are kept. So are "
-					+ "the last 1,000 transactions, each with up to 10 of its changes, so that a large step of the "
-					+ "configuration displaces nothing. Only an operator sees the changes of znodes.")
+					+ "the last 1,000 steps, each with up to 10 of its changes. A step is a transaction, or the drain "
+					+ "or undrain of a host, which displaces no more than one change. Only an operator sees the changes of znodes.")
 	@GetMapping("/api/v1/changes")
 	ChangesView changes(
 			@Parameter(description = "Return only the changes of this znode.",

@@ -4,24 +4,35 @@ import java.net.http.HttpResponse;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import ch.qos.logback.classic.Logger;
+import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
+import io.roster.http.stream.EventReader;
 import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Nodes;
 import io.roster.registry.Problems;
+import io.roster.registry.instances.registration.Expiries;
 import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.shared.changes.ChangeLog;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.slf4j.LoggerFactory;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
+import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.context.ApplicationContext;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.web.util.UriUtils;
 
@@ -33,8 +44,11 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class HostTests extends AbstractServerTests {
 
+	private Expiries expiries;
+
 	@BeforeEach
-	void awaitTheServer() {
+	void awaitTheServer(ApplicationContext context) {
+		this.expiries = new Expiries(context);
 		await().atMost(Duration.ofSeconds(30)).until(() -> this.api.get("/api/v1/services").statusCode() == 200);
 	}
 
@@ -134,6 +148,171 @@ class HostTests extends AbstractServerTests {
 			threads.shutdown();
 		}
 		assertThat(this.api.json("/api/v1/services/host-race").findValuesAsString("status")).containsOnlyOnce("UP");
+	}
+
+	@Test
+	void anUndrainClearsTheStatusOfAbsentInstances() throws Exception {
+		String host = "192.0.2.60";
+		register("host-rebooted", host);
+		registerWithEureka("host-rebooted-eureka", "vm-60.example.com", host);
+		this.api.send("PUT", "/eureka/apps/host-rebooted-eureka/vm-60.example.com/metadata?weight=5", "");
+		post(host + "/drain", "{'force':true,'reason':'patch day'}");
+		expireInstancesOf(host);
+		assertThat(summary(host)).isEqualTo("DRAINED 0/0 absent 2 [patch day]");
+		Problems.assertProblem(post(host + "/drain", "{}"), 404, "no-such-host");
+
+		assertThat(absentOutcomes(post(host + "/undrain", "{'dryRun':true}")))
+			.containsExactly("host-rebooted CHANGED DRAINING", "host-rebooted-eureka CHANGED DRAINING");
+		assertThat(absentOutcomes(post(host + "/undrain", "{}"))).containsExactly("host-rebooted CHANGED UP",
+				"host-rebooted-eureka CHANGED UP");
+		Problems.assertProblem(post(host + "/undrain", "{}"), 404, "no-such-host");
+
+		register("host-rebooted", host);
+		registerWithEureka("host-rebooted-eureka", "vm-60.example.com", host);
+		JsonNode returned = this.api.json("/api/v1/hosts/" + host);
+		assertThat(returned.findValuesAsString("status")).containsExactly("UP", "UP");
+		assertThat(returned.at("/instances/1/metadata")).hasToString("{\"weight\":\"5\"}");
+	}
+
+	@Test
+	void anAbsentInstanceStaysOutOfServiceUnlessThatIsIncluded() throws Exception {
+		String host = "192.0.2.61";
+		register("host-broken", host);
+		post(host + "/drain", "{'force':true,'outOfService':true}");
+		expireInstancesOf(host);
+		assertThat(absentOutcomes(post(host + "/undrain", "{}")))
+			.containsExactly("host-broken UNCHANGED OUT_OF_SERVICE");
+		assertThat(absentOutcomes(post(host + "/undrain", "{'outOfService':true}")))
+			.containsExactly("host-broken CHANGED UP");
+	}
+
+	@Test
+	void aClientOfEurekaIsFoundByItsNameAndByItsIpAddress() throws Exception {
+		try (EventReader console = this.api.stream("/api/v1/console/stream")) {
+			registerWithEureka("host-named", "vm-70.example.com", "192.0.2.70");
+			await().atMost(Duration.ofSeconds(30))
+				.until(() -> console.unread()
+					.anyMatch((event) -> event.data().findValuesAsString("ipAddress").contains("192.0.2.70")));
+		}
+		Problems.assertProblem(post("192.0.2.70/drain", "{}"), 409, "last-instances");
+		assertThat(outcomes(post("192.0.2.70/drain", "{'force':true}"))).containsExactly("host-named CHANGED DRAINING");
+		assertThat(outcomes(post("vm-70.example.com/undrain", "{}"))).containsExactly("host-named CHANGED UP");
+		assertThat(listed("vm-70.example.com").get("ipAddresses")).hasToString("[\"192.0.2.70\"]");
+	}
+
+	@Test
+	void theListAndTheUndrainNameEachReason() throws Exception {
+		String host = "192.0.2.80";
+		add("host-healthy", host, "UP");
+		String corrupt = add("host-corrupt", host, "UP");
+		assertThat(summary(host)).isEqualTo("UP 2/2 absent 0 []");
+		this.api.send("PATCH", "/api/v1/services/host-corrupt/instances/" + corrupt,
+				ApiClient.body("status", "DRAINING", "reason", "corrupt"));
+		assertThat(summary(host)).isEqualTo("PARTLY_DRAINED 1/2 absent 0 [corrupt]");
+		post(host + "/drain", "{'force':true,'reason':'patch day'}");
+		assertThat(summary(host)).isEqualTo("DRAINED 0/2 absent 0 [corrupt, patch day]");
+		assertThat(ApiClient.json(post(host + "/undrain", "{}")).findValues("removedSetting"))
+			.map((setting) -> setting.get("reason").asString())
+			.containsExactly("corrupt", "patch day");
+	}
+
+	@Test
+	void theChangesOfOneDrainShareAnId(@Autowired ChangeLog log) throws Exception {
+		String host = "192.0.2.90";
+		add("host-logged-a", host, "UP");
+		add("host-logged-b", host, "UP");
+		post(host + "/drain", "{'force':true,'reason':'logged'}");
+		post(host + "/undrain", "{'reason':'logged'}");
+		log.caughtUp().get();
+		List<String> ids = log.latest()
+			.filter((change) -> "logged".equals(change.reason()))
+			.map((change) -> String.valueOf(change.hostChange()))
+			.toList();
+		assertThat(ids).containsExactly(ids.get(0), ids.get(0), ids.get(2), ids.get(2));
+		assertThat(ids.get(0)).isNotEqualTo(ids.get(2));
+	}
+
+	@Test
+	void theAuditLogMarksADryRun() throws Exception {
+		String host = "192.0.2.100";
+		add("host-audited", host, "UP");
+		Queue<String> lines = new ConcurrentLinkedQueue<>();
+		AppenderBase<ILoggingEvent> appender = new AppenderBase<>() {
+
+			@Override
+			protected void append(ILoggingEvent event) {
+				lines.add(event.getFormattedMessage());
+			}
+
+		};
+		appender.start();
+		Logger logger = (Logger) LoggerFactory.getLogger("io.roster.audit");
+		logger.addAppender(appender);
+		try {
+			post(host + "/drain", "{'force':true,'dryRun':true}");
+			post(host + "/drain", "{'force':true}");
+			await().atMost(Duration.ofSeconds(30))
+				.untilAsserted(() -> assertThat(lines).filteredOn((line) -> line.contains(host + "/drain"))
+					.map((line) -> line.substring(line.lastIndexOf(": ") + 2))
+					.containsExactlyInAnyOrder("200 done (dry run)", "200 done"));
+		}
+		finally {
+			logger.detachAppender(appender);
+		}
+	}
+
+	@Test
+	void theHistoryOfADeadHostHasOnlyItsInstances() throws Exception {
+		add("host-survivor", "192.0.2.121", "UP");
+		String id = add("host-dead", "192.0.2.12", "UP");
+		await().atMost(Duration.ofSeconds(30)).until(() -> !history("192.0.2.12").isEmpty());
+		this.nodes.remove(id);
+		await().atMost(Duration.ofSeconds(30))
+			.untilAsserted(
+					() -> assertThat(history("192.0.2.12")).containsExactly("host-dead LEFT", "host-dead JOINED"));
+	}
+
+	private List<String> history(String host) throws Exception {
+		return this.api.json("/api/v1/hosts/" + host + "/history")
+			.get("events")
+			.valueStream()
+			.map((event) -> event.get("service").asString() + " " + event.get("change").asString())
+			.toList();
+	}
+
+	private void expireInstancesOf(String host) throws Exception {
+		for (JsonNode instance : this.api.json("/api/v1/hosts/" + host).get("instances")) {
+			this.expiries.expire(instance.get("id").asString());
+		}
+		await().atMost(Duration.ofSeconds(30)).until(() -> this.api.get("/api/v1/hosts/" + host).statusCode() == 404);
+	}
+
+	private JsonNode listed(String host) throws Exception {
+		return this.api.json("/api/v1/hosts")
+			.get("hosts")
+			.valueStream()
+			.filter((each) -> each.get("host").asString().equals(host))
+			.findFirst()
+			.orElseThrow();
+	}
+
+	private String summary(String host) throws Exception {
+		JsonNode line = listed(host);
+		return "%s %s/%s absent %s %s".formatted(line.get("status").asString(), line.get("up"), line.get("instances"),
+				line.get("absent"), line.findValuesAsString("reason").stream().sorted().toList());
+	}
+
+	private static List<String> absentOutcomes(HttpResponse<String> response) {
+		assertThat(response.statusCode()).as(response.body()).isEqualTo(200);
+		return ApiClient.json(response).get("absent").valueStream().map(HostTests::describe).toList();
+	}
+
+	private void registerWithEureka(String service, String name, String ipAddress) throws Exception {
+		HttpResponse<String> registered = this.api.send("POST", "/eureka/apps/" + service,
+				"{'instance':{'hostName':'%s','ipAddr':'%s','port':81,'leaseInfo':{'durationInSecs':600}}}"
+					.formatted(name, ipAddress)
+					.replace('\'', '"'));
+		assertThat(registered.statusCode()).as(registered.body()).isEqualTo(204);
 	}
 
 	private void register(String service, String host) throws Exception {

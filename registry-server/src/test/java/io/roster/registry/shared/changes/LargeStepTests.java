@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 
 import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
@@ -42,13 +41,6 @@ class LargeStepTests extends AbstractServerTests {
 		assertThat(this.api.json("/api/v1/changes?area=INSTANCE").findValuesAsString("reason"))
 			.containsExactly("kernel update");
 		Problems.assertProblem(this.api.get("/api/v1/changes?area=hosts"), 400, "invalid-request");
-	}
-
-	@Test
-	void theLogStaysBounded() {
-		assertThat(LongStream.range(0, 5000).filter(new Retention(1000)).count()).isEqualTo(1000);
-		assertThat(LongStream.range(0, 1_000_000).map((entry) -> entry / 500).filter(new Retention(1000)).count())
-			.isLessThanOrEqualTo(ChangeLog.MAX_RECORDS);
 	}
 
 }

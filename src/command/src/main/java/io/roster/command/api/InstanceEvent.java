@@ -30,13 +30,15 @@ public record InstanceEvent(Instant at, String service, String address, String c
 		api.readPages("/events?limit=1000&after=%s", "events", (event) -> {
 			Instant at = Instant.parse(event.getString("at"));
 			if (!at.isBefore(since)) {
-				events.add(of(at, event));
+				events.add(of(event));
 			}
 		});
 		return events;
 	}
 
-	private static InstanceEvent of(Instant at, JsonObject event) {
+	/** Reads an event of the server's history. */
+	public static InstanceEvent of(JsonObject event) {
+		Instant at = Instant.parse(event.getString("at"));
 		String change = event.getString("change");
 		String address = (event.getString("address") != null) ? Instances.address(event) : event.getString("instance");
 		String causeField = change.equals("UPDATED") ? "status" : "cause";

@@ -4,6 +4,7 @@ import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -17,6 +18,7 @@ import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.api.InstanceEvent;
 import io.roster.command.api.Locks;
+import io.roster.command.services.Host;
 import io.roster.command.services.LanesCommand;
 import io.roster.command.subcommand.Subcommand;
 import io.roster.command.terminal.DurationConverter;
@@ -52,17 +54,25 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			description = "Only the events of this service with its lanes, or of this application or lock.")
 	@Nullable String name;
 
+	@Option(names = "--host", paramLabel = "HOST",
+			description = "Only the events of the instances with this address, also if they have left.")
+	@Nullable String host;
+
 	@Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", converter = DurationConverter.class,
 			description = "How far to look back, such as 1h30m. 1h by default.")
 	Duration since = Duration.ZERO;
 
 	@Override
 	public Integer call() {
+		if (this.host != null && this.name != null) {
+			throw usageError("name either NAME or --host");
+		}
+		Host host = (this.host != null) ? new Host(this.host) : null;
 		Api api = createApi();
 		// Event lists do not show whether they are stale, so probe the server first.
 		Api.Response config = api.read(Api.PROBE);
 		JsonObject applications = config.requireSuccess();
-		List<Event> all = (this.name != null) ? readEvents(api, this.name) : readEvents(api);
+		List<Event> all = readWantedEvents(api, host);
 		List<Event> events = all.stream()
 			.filter((event) -> Duration.between(event.at(), config.serverTime()).compareTo(this.since) <= 0)
 			.sorted(Comparator.comparing(Event::at))
@@ -76,8 +86,46 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 				requireKnown(api, applications, this.name);
 			}
 			terminal().print("Nothing happened in the last %s.".formatted(Terminal.formatDuration(this.since)));
+			if (host != null && !all.isEmpty()) {
+				Instant last = Collections.max(all, Comparator.comparing(Event::at)).at();
+				terminal()
+					.print("The last event was at %s. To see it, raise --since.".formatted(Terminal.formatTime(last)));
+			}
 		}
 		return exitCodeAfter(applications, false);
+	}
+
+	private List<Event> readWantedEvents(Api api, @Nullable Host host) {
+		if (host != null) {
+			return readEvents(api, host);
+		}
+		return (this.name != null) ? readEvents(api, this.name) : readEvents(api);
+	}
+
+	/**
+	 * Fails if the server knows nothing about the host, which suggests a typing error.
+	 */
+	private List<Event> readEvents(Api api, Host host) {
+		JsonObject history = host.readHistory(api);
+		List<Event> all = new ArrayList<>();
+		Set<String> addresses = new HashSet<>(Set.of(host.address().toLowerCase(Locale.ROOT)));
+		for (JsonObject event : Api.entries(history, "events")) {
+			all.add(0, toInstanceEvent(InstanceEvent.of(event)));
+			addresses.add(event.getString("address").toLowerCase(Locale.ROOT));
+		}
+		for (JsonObject change : readChanges(api)) {
+			String address = change.getString("endpoint", "").replaceFirst(":\\d+$", "");
+			if (addresses.contains(address.toLowerCase(Locale.ROOT))) {
+				all.add(toChangeEvent(change));
+			}
+		}
+		if (history.getBoolean("more")) {
+			terminal().printError("warning: the oldest events of this host are not shown");
+		}
+		if (all.isEmpty() && !terminal().isJson) {
+			host.read(api).requireSuccess();
+		}
+		return all;
 	}
 
 	private List<Event> readEvents(Api api, String name) {
@@ -106,7 +154,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 	private List<Event> readEvents(Api api) {
 		List<Event> all = new ArrayList<>();
 		for (InstanceEvent event : InstanceEvent.read(api, Instant.MIN)) {
-			all.add(new Event(event.at(), event.service(), event.address() + " " + event.text()));
+			all.add(toInstanceEvent(event));
 		}
 		for (JsonObject change : readChanges(api)) {
 			all.add(toChangeEvent(change));
@@ -154,6 +202,10 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 				&& !Api.hasNamed(api.get("/services"), "services", name)) {
 			throw new Failure(Failure.REFUSED, "no service, application or event has the name " + name);
 		}
+	}
+
+	private static Event toInstanceEvent(InstanceEvent event) {
+		return new Event(event.at(), event.service(), event.address() + " " + event.text());
 	}
 
 	private static Event toChangeEvent(JsonObject change) {

@@ -28,11 +28,16 @@ final class AddressOrder {
 	}
 
 	static List<JsonObject> sorted(List<JsonObject> instances) {
-		return instances.stream().map(AddressOrder::toEntry).sorted(ORDER).map(Entry::instance).toList();
+		return sorted(instances, "address");
 	}
 
-	private static Entry toEntry(JsonObject instance) {
-		String address = instance.getString("address");
+	/** Sorts any objects by the address in the given field. */
+	static List<JsonObject> sorted(List<JsonObject> objects, String field) {
+		return objects.stream().map((each) -> toEntry(each, field)).sorted(ORDER).map(Entry::instance).toList();
+	}
+
+	private static Entry toEntry(JsonObject instance, String field) {
+		String address = instance.getString(field);
 		if (address == null) {
 			return new Entry(Kind.NONE, padNumbers(instance.getString("id")), instance);
 		}

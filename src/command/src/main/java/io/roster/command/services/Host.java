@@ -3,6 +3,7 @@ package io.roster.command.services;
 import java.net.HttpURLConnection;
 import java.util.Map;
 
+import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.terminal.Failure;
 
@@ -11,11 +12,11 @@ import io.roster.command.terminal.Failure;
  *
  * @param address the registered address of the instances, without a port
  */
-record Host(String address) {
+public record Host(String address) {
 
 	private static final String UNSUPPORTED = "this server does not support --host. Upgrade registry-server";
 
-	Host {
+	public Host {
 		// In a URL, one or two dots would select another resource.
 		if (address.matches("[\\s.]*")) {
 			throw new Failure(Failure.USAGE, "--host needs an address such as 10.1.2.3, but is '" + address + "'");
@@ -23,7 +24,7 @@ record Host(String address) {
 	}
 
 	/** Requests the instances of the host. */
-	Api.Response read(Api api) {
+	public Api.Response read(Api api) {
 		String path = Api.path("/hosts/%s", this.address);
 		Api.Response response = api.read(path).requireSupported(UNSUPPORTED);
 		if (response.status() != HttpURLConnection.HTTP_NOT_FOUND) {
@@ -33,6 +34,11 @@ record Host(String address) {
 		// current data.
 		api.get(Api.PROBE);
 		return api.read(path).requireSupported(UNSUPPORTED);
+	}
+
+	/** Requests the latest events of the host's instances, and its absent instances. */
+	public JsonObject readHistory(Api api) {
+		return api.read(Api.path("/hosts/%s/history", this.address)).requireSupported(UNSUPPORTED).requireSuccess();
 	}
 
 	/**

@@ -1,7 +1,10 @@
 package io.roster.command.services;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -16,20 +19,53 @@ import io.roster.command.terminal.Terminal;
  */
 record HostReport(JsonObject json) {
 
+	/** A larger group of instances is only counted, because the table lists them. */
+	private static final int MAX_NAMED_INSTANCES = 3;
+
 	/**
 	 * Prints the outcome for each instance, and a summary.
 	 */
 	void print(Terminal terminal) {
 		terminal.printJson(this.json);
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("SERVICE", "ADDRESS", "STATUS", "RESULT")));
-		for (JsonObject entry : entries()) {
-			JsonObject instance = entry.getObject("instance");
-			rows.add(List.of(instance.getString("name"), Instances.address(instance),
-					ServicesCommand.formatStatus(instance), describeOutcome(entry)));
-		}
+		entries("instances").forEach((entry) -> rows.add(toRow(entry, "")));
+		entries("absent").forEach((entry) -> rows.add(toRow(entry, " (absent)")));
 		terminal.printTable(rows);
 		terminal.print("");
+		describeRemovedSettings().forEach((line) -> terminal.print(Terminal.escape(line)));
 		terminal.print(Terminal.escape(summary()));
+	}
+
+	private List<String> toRow(JsonObject entry, String remark) {
+		JsonObject instance = entry.getObject("instance");
+		return List.of(instance.getString("name"), Instances.address(instance), ServicesCommand.formatStatus(instance),
+				describeOutcome(entry) + remark);
+	}
+
+	/** Returns a line for each operator and reason whose status an undrain removes. */
+	private List<String> describeRemovedSettings() {
+		Map<String, List<String>> bySetting = new LinkedHashMap<>();
+		for (JsonObject entry : withOutcome("CHANGED")) {
+			JsonObject setting = entry.getObject("removedSetting");
+			if (setting != null) {
+				JsonObject instance = entry.getObject("instance");
+				bySetting.computeIfAbsent(describeSetting(setting), (key) -> new ArrayList<>())
+					.add(instance.getString("name") + " " + Instances.address(instance));
+			}
+		}
+		List<String> lines = new ArrayList<>();
+		bySetting.forEach((setting, instances) -> {
+			String which = (instances.size() > MAX_NAMED_INSTANCES) ? Terminal.formatCount(instances.size(), "instance")
+					: String.join(", ", instances);
+			lines.add("Taken out by %s: %s".formatted(setting, which));
+		});
+		return lines;
+	}
+
+	/** Returns the operator who has set a status, with the reason if there is one. */
+	static String describeSetting(JsonObject setting) {
+		String reason = setting.getString("reason");
+		return (reason != null) ? setting.getString("by") + " (" + reason + ")" : setting.getString("by");
 	}
 
 	/**
@@ -104,7 +140,12 @@ record HostReport(JsonObject json) {
 	}
 
 	private List<JsonObject> entries() {
-		return Api.entries(this.json, "instances");
+		return Stream.concat(entries("instances").stream(), entries("absent").stream()).toList();
+	}
+
+	/** Servers of earlier releases report no absent instances. */
+	private List<JsonObject> entries(String list) {
+		return this.json.has(list) ? Api.entries(this.json, list) : List.of();
 	}
 
 }

@@ -13,8 +13,10 @@ import picocli.CommandLine.Option;
  */
 @Command(name = "undrain", customSynopsis = "roster undrain [OPTIONS] (SERVICE INSTANCE | --host HOST)",
 		description = "Put an instance, or the drained instances of a host, back into service.",
-		footer = { "", "--host changes only a status that an operator has set. If an instance cannot be changed, "
-				+ "the exit code is 1. It is safe to repeat the command." })
+		footer = { "",
+				"--host changes only a status that an operator has set, and names that operator. "
+						+ "It also clears the status of instances that have expired. If an instance cannot be changed, "
+						+ "the exit code is 1. It is safe to repeat the command." })
 public final class UndrainCommand extends StatusChangeCommand {
 
 	@Option(names = "--out-of-service", description = "With --host: also bring back instances that are OUT_OF_SERVICE.")

@@ -48,6 +48,31 @@ class EventsCommandTests {
 	}
 
 	@Test
+	void aHostHasTheEventsAndTheChangesOfItsInstances() {
+		String at = Instant.now().minusSeconds(4_500).toString();
+		this.server.answer("GET /hosts/vm/history", """
+				{'events':[{'at':'AT','service':'maps','address':'VM','port':80,'change':'LEFT','cause':'EXPIRED'}]}"""
+			.replace("AT", at));
+		this.server.answer("GET /changes?limit=1000",
+				"""
+						{'changes':[{'at':'AT','area':'INSTANCE','name':'maps','endpoint':'VM:80','detail':'DRAINING','by':'ann'},
+						{'at':'AT','area':'INSTANCE','name':'maps','endpoint':'vm2:80','detail':'DRAINING','by':'bob'}]}"""
+					.replace("'AT'", "'" + at + "'"));
+		assertThat(this.server.run("events", "--host", "vm", "--since", "2h").lines()).satisfiesExactly(
+				(head) -> assertThat(head).startsWith("WHEN"),
+				(left) -> assertThat(left).endsWith("maps  VM:80 session expired"),
+				(drained) -> assertThat(drained).endsWith("maps  VM:80 set to DRAINING, by ann"));
+		assertThat(this.server.run("events", "--host", "vm").lines()).last().asString().contains("raise --since");
+	}
+
+	@Test
+	void anUnknownHostExitsWith1() {
+		this.server.answer("GET /hosts/vm/history", "{'events':[]}");
+		this.server.answer("GET /hosts/vm", 404, "{'type':'urn:roster:problem:no-such-host','detail':'vm has none.'}");
+		this.server.run("events", "--host", "vm").assertFailed(1, "vm has none.");
+	}
+
+	@Test
 	void aServiceHasTheEventsOfItsLanes() {
 		String at = Instant.now().minusSeconds(60).toString();
 		this.server.answer("GET /events?limit=1000&after=0", """

@@ -134,6 +134,41 @@ class HostCommandsTests {
 				"To bring back the 1 instance with the status OUT_OF_SERVICE, add --out-of-service.");
 	}
 
+	@Test
+	void undrainNamesEachOperatorAndTheAbsentInstances() {
+		answerAll(200,
+				"""
+						{'host':'vm','status':'UP','instances':[{'outcome':'CHANGED','removedSetting':{'by':'bob','reason':'corrupt'},
+						'instance':{'name':'cart','address':'vm','port':80,'status':'UP'}}],
+						'absent':[{'outcome':'CHANGED','removedSetting':{'by':'ann'},
+						'instance':{'name':'maps','address':'vm','port':81,'status':'UP'}}]}""");
+		assertThat(this.server.run("undrain", "--host", "vm").lines()).containsExactly(
+				"SERVICE  ADDRESS  STATUS  RESULT", "cart     vm:80    UP      changed",
+				"maps     vm:81    UP      changed (absent)", "", "Taken out by bob (corrupt): cart vm:80",
+				"Taken out by ann: maps vm:81", "Set 2 of 2 instances on vm to UP.");
+	}
+
+	@Test
+	void theHostsAreATableInTheOrderOfNumbers() {
+		this.server.answer("GET /hosts",
+				"""
+						{'hosts':[{'host':'vm-10','ipAddresses':['192.0.2.1'],'status':'UP','instances':2,'up':2,'statusSettings':[]},
+						{'host':'vm-9','ipAddresses':[],'status':'DRAINED','instances':1,'absent':3,
+						'statusSettings':[{'by':'ann','reason':'patch day'},{'by':'bob'}]}]}""");
+		assertThat(this.server.run("hosts").lines()).containsExactly(
+				"HOST               INSTANCES  UP  ABSENT  STATUS   SET BY",
+				"vm-9               1          0   3       DRAINED  ann (patch day), bob",
+				"vm-10 (192.0.2.1)  2          2   0       UP");
+	}
+
+	@Test
+	void aListOfHostsThatIsStaleOrUnsupportedFails() {
+		this.server.answer("GET /hosts", "{'stale':true,'hosts':[]}");
+		this.server.run("hosts").assertFailed(69, "last known");
+		this.server.answer("GET /hosts", 404, "{'type':'urn:roster:problem:not-found'}");
+		this.server.run("hosts").assertFailed(1, "Upgrade registry-server");
+	}
+
 	private void answerAll(int status, String json) {
 		for (String call : List.of("GET /hosts/vm", DRAIN, "POST /hosts/vm/undrain")) {
 			this.server.answer(call, status, json);

@@ -46,17 +46,22 @@ final class AuditFilter extends OncePerRequestFilter {
 			chain.doFilter(request, response);
 		}
 		catch (Throwable ex) {
-			AuditLog.write(call, findCaller(request), HttpStatus.INTERNAL_SERVER_ERROR.value());
+			AuditLog.write(call, findCaller(request), HttpStatus.INTERNAL_SERVER_ERROR.value(), isDryRun(request));
 			throw ex;
 		}
 		Caller caller = findCaller(request);
-		Runnable write = () -> AuditLog.write(call, caller, response.getStatus());
+		boolean isDryRun = isDryRun(request);
+		Runnable write = () -> AuditLog.write(call, caller, response.getStatus(), isDryRun);
 		if (request.isAsyncStarted()) {
 			request.getAsyncContext().addListener(new AuditOnCompletion(write));
 		}
 		else {
 			write.run();
 		}
+	}
+
+	private static boolean isDryRun(HttpServletRequest request) {
+		return Boolean.TRUE.equals(request.getAttribute(AuditLog.DRY_RUN));
 	}
 
 	private @Nullable Caller findCaller(HttpServletRequest request) {

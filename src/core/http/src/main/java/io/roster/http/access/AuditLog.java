@@ -13,7 +13,8 @@ import org.springframework.http.HttpStatus;
  * Each line also has these key-value pairs: {@code principal}, {@code principalType} and
  * {@code role} (absent without valid credentials), {@code method}, {@code path} (as it
  * was sent, without the query), {@code status}, {@code outcome} ({@code done},
- * {@code refused} or {@code failed}) and {@code remote}.
+ * {@code refused} or {@code failed}) and {@code remote}. A dry run also has
+ * {@code dryRun}.
  */
 public final class AuditLog {
 
@@ -22,6 +23,12 @@ public final class AuditLog {
 	 * out with the request.
 	 */
 	public static final String SIGNED_IN = AuditLog.class.getName() + ".SIGNED_IN";
+
+	/**
+	 * The name of the request attribute that is {@code true} if the request only shows
+	 * what it would change.
+	 */
+	public static final String DRY_RUN = AuditLog.class.getName() + ".DRY_RUN";
 
 	private static final Logger log = LoggerFactory.getLogger("io.roster.audit");
 
@@ -44,6 +51,10 @@ public final class AuditLog {
 	 * @param status the HTTP status of the response
 	 */
 	public static void write(Call call, @Nullable Caller caller, int status) {
+		write(call, caller, status, false);
+	}
+
+	static void write(Call call, @Nullable Caller caller, int status, boolean isDryRun) {
 		String outcome = outcome(status);
 		boolean successfulRenewal = call.renewal && status < HttpStatus.BAD_REQUEST.value();
 		Logger logger = successfulRenewal ? renewals : log;
@@ -58,6 +69,9 @@ public final class AuditLog {
 		if (role != null) {
 			event = event.addKeyValue("role", role);
 		}
+		if (isDryRun) {
+			event = event.addKeyValue("dryRun", true);
+		}
 
 		String callerText = (caller != null) ? caller.name() : "somebody unknown";
 		String roleText = (role != null) ? role : "no role";
@@ -67,7 +81,7 @@ public final class AuditLog {
 			.addKeyValue("outcome", outcome)
 			.addKeyValue("remote", call.remote)
 			.log("{} {} by {} ({}) from {}: {} {}", call.method, call.path, callerText, roleText, call.remote, status,
-					outcome);
+					isDryRun ? outcome + " (dry run)" : outcome);
 	}
 
 	private static String outcome(int status) {
