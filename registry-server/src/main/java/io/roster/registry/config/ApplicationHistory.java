@@ -7,21 +7,27 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 import io.roster.config.ConfigZnodes;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
+import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The history records of an application and all its profiles, at one moment. No record
- * stores a step: the records that one transaction has created are one step.
+ * The values and history records of an application and all its profiles, at one moment.
+ * No record stores a step: the records that one transaction has created are one step.
  */
 final class ApplicationHistory {
+
+	private final String context;
 
 	private final String application;
 
 	private final @Nullable String profile;
+
+	private final List<String> contexts;
 
 	private final List<PropertyHistory> properties = new ArrayList<>();
 
@@ -31,17 +37,26 @@ final class ApplicationHistory {
 	 * that have written this profile
 	 */
 	ApplicationHistory(ConfigTree tree, String context) {
-		tree.requireLoadedValues();
+		Snapshot values = tree.requireLoadedValues();
+		Snapshot records = tree.records();
+		this.context = context;
 		this.application = PropertyKey.withoutProfile(context);
 		this.profile = PropertyKey.profileOf(context);
-		Snapshot records = tree.records();
-		for (Node each : records.children(ConfigTree.HISTORY_ROOT)) {
-			if (each.name().equals(this.application) || each.name().startsWith(this.application + ",")) {
-				for (Node folder : records.children(each.path())) {
-					PropertyKey key = new PropertyKey(each.name(), ConfigZnodes.keyOf(folder.name()));
-					this.properties.add(new PropertyHistory(key, folder.czxid(), readRecords(tree, records, folder)));
-				}
+		this.contexts = Stream
+			.concat(values.children(tree.root()).stream(), records.children(ConfigTree.HISTORY_ROOT).stream())
+			.map(Node::name)
+			.filter((name) -> PropertyKey.withoutProfile(name).equals(this.application))
+			.distinct()
+			.toList();
+		for (String name : this.contexts) {
+			Map<String, PropertyNodes> stored = PropertyNodes.findBelow(values, tree.pathOf(name));
+			for (Node folder : records.children(ConfigTree.HISTORY_ROOT + "/" + name)) {
+				PropertyKey key = new PropertyKey(name, ConfigZnodes.keyOf(folder.name()));
+				this.properties.add(new PropertyHistory(key, folder.czxid(), readRecords(tree, records, folder),
+						stored.remove(key.key())));
 			}
+			stored.forEach((key, nodes) -> this.properties
+				.add(new PropertyHistory(new PropertyKey(name, key), PropertyHistory.NEVER, new TreeMap<>(), nodes)));
 		}
 		this.properties.sort(Comparator.comparing((PropertyHistory each) -> each.key().application())
 			.thenComparing((each) -> each.key().key()));
@@ -63,7 +78,12 @@ final class ApplicationHistory {
 		return this.application;
 	}
 
-	/** Returns the properties that have records, by profile and key. */
+	/** Returns the names under which the application and its profiles are stored. */
+	List<String> contexts() {
+		return this.contexts;
+	}
+
+	/** Returns the properties that have a value or records, by profile and key. */
 	List<PropertyHistory> properties() {
 		return this.properties;
 	}
@@ -76,7 +96,8 @@ final class ApplicationHistory {
 				String by = each.by();
 				if (by != null) {
 					Step step = steps.computeIfAbsent(Long.parseLong(each.version()),
-							(version) -> new Step(each.version(), each.at(), by, each.reason(), new ArrayList<>()));
+							(version) -> new Step(each.version(), each.at(), by, each.reason(), each.reversal(),
+									new ArrayList<>()));
 					step.changes()
 						.add(new Step.Change(PropertyKey.profileOf(property.key().application()), property.key().key(),
 								each.value() == null));
@@ -86,41 +107,18 @@ final class ApplicationHistory {
 		return steps.values().stream().filter(this::hasSelectedProfile).toList();
 	}
 
+	/** Returns a step, by default the latest. Fails if there is no such step. */
+	Step requireStep(@Nullable String version) {
+		return steps().stream()
+			.filter((each) -> version == null || each.version().equals(version))
+			.findFirst()
+			.orElseThrow(() -> Problem.NO_SUCH_STEP
+				.exception(this.context + ((version != null) ? " has no step " + version + "." : " has no steps.")));
+	}
+
 	private boolean hasSelectedProfile(Step step) {
 		return this.profile == null
 				|| step.changes().stream().anyMatch((change) -> Objects.equals(change.profile(), this.profile));
-	}
-
-	/**
-	 * The records of one property.
-	 *
-	 * @param key the property
-	 * @param since the transaction in which its history began
-	 * @param records the records that are left, by their sequence numbers. These begin at
-	 * 0, so a missing number is a lost record
-	 */
-	record PropertyHistory(PropertyKey key, long since, NavigableMap<Integer, PropertyVersion> records) {
-
-		/** Returns the sequence number of the step's record, or {@code null}. */
-		@Nullable Integer numberOf(Step step) {
-			for (Map.Entry<Integer, PropertyVersion> each : this.records.entrySet()) {
-				if (each.getValue().by() != null && each.getValue().version().equals(step.version())) {
-					return each.getKey();
-				}
-			}
-			return null;
-		}
-
-		/** Returns whether a record of the step may be among the lost ones. */
-		boolean mayHaveLost(Step step) {
-			long version = Long.parseLong(step.version());
-			if (this.since > version) {
-				return false;
-			}
-			Map.Entry<Integer, PropertyVersion> oldest = this.records.firstEntry();
-			return oldest == null || (oldest.getKey() > 0 && Long.parseLong(oldest.getValue().version()) > version);
-		}
-
 	}
 
 }

@@ -94,6 +94,16 @@ class ConfigController {
 		return respondAfterCatchUp((isBehind) -> this.views.steps(valid, maxSteps, isBehind));
 	}
 
+	@Operation(summary = "Show what a step has changed")
+	@ApiResponse(responseCode = "404", description = "The history does not have this step.")
+	@GetMapping("/{application}/history/steps/{version}")
+	CompletableFuture<ResponseEntity<StepDiffView>> stepDiff(@PathVariable String application,
+			@Parameter(description = "The step.", example = "4294967320") @PathVariable String version) {
+		String valid = PropertyKey.requireValidApplication(application);
+		String step = Step.requireValidVersion(version);
+		return respondAfterCatchUp((isBehind) -> this.views.stepDiff(valid, step, isBehind));
+	}
+
 	@Operation(summary = "List the versions of a property",
 			description = "The latest comes first. roster.config.versions versions are kept, until 30 days after a "
 					+ "deletion. To roll back, write an old value again.")

@@ -18,7 +18,8 @@ import tools.jackson.databind.json.JsonMapper;
  * Its record therefore states the version and the time explicitly.
  *
  * @param by the author, or {@code null} for an external change
- * @param reason the reason for the change, or {@code null} if the caller gave none
+ * @param reason the reason for the change, or {@code null} if the caller gave none. It
+ * also has the mark of a {@link Reversal}
  * @param value the value, or {@code null} for a deletion
  * @param version the mzxid of an external value. The znode's own version is unsuitable,
  * because it restarts at 0 when the znode is deleted and created again

@@ -301,10 +301,10 @@ public class ConfigTree {
 		for (PropertyVersion candidate : recorded) {
 			if (candidate.version().equals(nodes.version()) && candidate.by() != null) {
 				return new PropertyVersion(nodes.version(), nodes.value(), candidate.by(), candidate.reason(),
-						writtenAt, true);
+						candidate.reversal(), writtenAt, true);
 			}
 		}
-		return new PropertyVersion(nodes.version(), nodes.value(), null, null, writtenAt, true);
+		return new PropertyVersion(nodes.version(), nodes.value(), null, null, null, writtenAt, true);
 	}
 
 	private List<PropertyVersion> getRecordedVersions(PropertyKey key) {
@@ -341,7 +341,8 @@ public class ConfigTree {
 			String version = (entry.version() != null) ? entry.version() : Long.toString(node.czxid());
 			long at = (entry.at() != null) ? entry.at() : stat.getCtime();
 			return new PropertyVersion(Long.toString(Long.parseLong(version)), entry.value(), entry.by(),
-					entry.reason(), Instant.ofEpochMilli(at), false);
+					Reversal.reasonOf(entry.reason()), Reversal.markOf(entry.reason()), Instant.ofEpochMilli(at),
+					false);
 		}
 		catch (JacksonException | NumberFormatException ex) {
 			log.debug("Ignoring {}, which is not a valid history record", node.path(), ex);

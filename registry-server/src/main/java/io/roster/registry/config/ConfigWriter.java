@@ -18,6 +18,7 @@ import io.roster.registry.shared.changes.ChangeLog;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
@@ -55,8 +56,16 @@ class ConfigWriter {
 	 * not exist, or the edits are too large
 	 */
 	CompletableFuture<StepView> write(List<Edit> edits, Author author) {
+		return write(edits, author, null);
+	}
+
+	/**
+	 * Applies the edits like {@link #write(List, Author)}, and marks the step as an undo
+	 * or a rollback.
+	 */
+	CompletableFuture<StepView> write(List<Edit> edits, Author author, @Nullable Reversal reversal) {
 		Znodes znodes = Znodes.of(this.coordination);
-		CompletableFuture<StepView> committed = commit(znodes, edits, author, MAX_ATTEMPTS)
+		CompletableFuture<StepView> committed = commit(znodes, edits, author, reversal, MAX_ATTEMPTS)
 			.thenCompose((reply) -> readCommittedVersion(znodes, reply));
 		CompletableFuture<StepView> finished = Tasks.withTimeout(committed)
 			.thenCompose((step) -> trimHistoryAndCatchUp(znodes, edits).handle((done, failure) -> step));
@@ -82,17 +91,19 @@ class ConfigWriter {
 	 * {@link #write} would reject them.
 	 */
 	void validate(List<Edit> edits, Author author) {
-		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, edits).operations();
+		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, null, edits).operations();
 	}
 
-	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, int attemptsLeft) {
+	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, @Nullable Reversal reversal,
+			int attemptsLeft) {
 		return this.tree.catchUp()
-			.thenComposeAsync((done) -> new Transaction(this.tree, this.changes, znodes, author, edits).commit(),
+			.thenComposeAsync(
+					(done) -> new Transaction(this.tree, this.changes, znodes, author, reversal, edits).commit(),
 					this.threads::execute)
 			.thenCompose((reply) -> {
 				if (attemptsLeft > 1 && CONFLICT_OUTCOMES.contains(reply.outcome())) {
 					log.debug("Retrying after a concurrent change of the configuration", reply.failure());
-					return commit(znodes, edits, author, attemptsLeft - 1);
+					return commit(znodes, edits, author, reversal, attemptsLeft - 1);
 				}
 				return CompletableFuture.completedFuture(reply.requireSuccess());
 			});

@@ -3,7 +3,11 @@ package io.roster.registry.config;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.registry.shared.changes.ChangeLogEntry;
@@ -19,15 +23,21 @@ record FoundProperties(@Schema(description = "The number of all matches", exampl
 
 	private static final int MAX_LISTED = 200;
 
+	/** The number of characters that an excerpt has on each side of the match. */
+	private static final int MARGIN = 40;
+
 	/** Searches the keys and the values, ignoring case and surrounding blanks. */
 	static FoundProperties search(Snapshot values, String root, String text) {
 		String wanted = text.strip().toLowerCase(Locale.ROOT);
+		Pattern literal = Pattern.compile(text.strip(),
+				Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 		List<Match> matches = new ArrayList<>();
 		for (Node application : values.children(root)) {
 			PropertyNodes.findBelow(values, application.path()).forEach((key, nodes) -> {
 				String value = nodes.value();
 				if (key.toLowerCase(Locale.ROOT).contains(wanted) || value.toLowerCase(Locale.ROOT).contains(wanted)) {
-					matches.add(new Match(application.name(), key, ChangeLogEntry.truncate(value)));
+					matches.add(new Match(application.name(), key, ChangeLogEntry.truncate(value),
+							excerpt(value, literal)));
 				}
 			});
 		}
@@ -41,10 +51,27 @@ record FoundProperties(@Schema(description = "The number of all matches", exampl
 		return new FoundProperties(matches.size(), listed);
 	}
 
+	/**
+	 * Returns the text around the first match, if the truncated value lacks the match.
+	 */
+	private static @Nullable String excerpt(String value, Pattern wanted) {
+		Matcher match = wanted.matcher(value);
+		if (!match.find() || wanted.matcher(Objects.requireNonNull(ChangeLogEntry.truncate(value))).find()) {
+			return null;
+		}
+		int before = Math.min(MARGIN, value.codePointCount(0, match.start()));
+		int after = Math.min(MARGIN, value.codePointCount(match.end(), value.length()));
+		int start = value.offsetByCodePoints(match.start(), -before);
+		int end = value.offsetByCodePoints(match.end(), after);
+		return ((start > 0) ? "…" : "") + value.substring(start, end) + ((end < value.length()) ? "…" : "");
+	}
+
 	@Schema(name = "FoundProperty", description = "A stored property.")
 	record Match(@Schema(description = "With its profile", example = "bikesvc,dev") String application,
 			@Schema(example = "ride.price") String key,
-			@Schema(description = "The first 100 characters", example = "2.75") @Nullable String value) {
+			@Schema(description = "The first 100 characters", example = "2.75") @Nullable String value,
+			@Schema(description = "The text around the match. Only if the match is later in the value",
+					example = "…db-2.example.com…") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String excerpt) {
 	}
 
 }

@@ -48,6 +48,14 @@ public class OldVersions {
 	private final WriterThreads threads;
 
 	/**
+	 * Returns whether the history of a property that was deleted at the given time may be
+	 * gone by now.
+	 */
+	static boolean mayHaveForgottenSince(Instant time, Instant now) {
+		return time.isBefore(now.minus(KEPT_AFTER_DELETION));
+	}
+
+	/**
 	 * Deletes the oldest history records of a property, so that at most the configured
 	 * number remains.
 	 */

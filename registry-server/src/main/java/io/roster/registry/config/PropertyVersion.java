@@ -17,6 +17,7 @@ record PropertyVersion(
 		@Schema(description = "The value, null for a deletion", example = "2.75") @Nullable String value,
 		@Schema(description = "The author, null for a program other than Roster", example = "ann") @Nullable String by,
 		@Schema(description = "Why, null if no reason was given", example = "new tariff") @Nullable String reason,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal,
 		@Schema(description = "When, by the ensemble's clock") Instant at,
 		@Schema(description = "Whether this is the current version") boolean current) {
 }

@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.http.problem.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -15,7 +16,16 @@ record Step(@Schema(description = "The id of the transaction", example = "429496
 		@Schema(description = "When, by the ensemble's clock") Instant at,
 		@Schema(description = "The author", example = "ann") String by,
 		@Schema(description = "Why, null if no reason was given", example = "new tariff") @Nullable String reason,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal,
 		@Schema(description = "By profile and key") List<Change> changes) {
+
+	/** Returns the version of a step from a request, rejecting one that is no number. */
+	static String requireValidVersion(String version) {
+		if (!version.matches("\\d{1,19}")) {
+			throw new InvalidRequestException("version", "version is that of a step, such as \"4294967320\".");
+		}
+		return version;
+	}
 
 	/**
 	 * A property that the step has written or deleted.

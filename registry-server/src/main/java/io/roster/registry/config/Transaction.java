@@ -50,6 +50,8 @@ final class Transaction {
 
 	private final Author author;
 
+	private final @Nullable String recordedReason;
+
 	private final OwnValues snapshot;
 
 	private final ValueOperations values;
@@ -67,11 +69,13 @@ final class Transaction {
 	 * Prepares the edits against the current snapshot, without writing them. Throws an
 	 * exception if a precondition is not met, or if a property to delete does not exist.
 	 */
-	Transaction(ConfigTree tree, ChangeLog changes, Znodes znodes, Author author, List<Edit> edits) {
+	Transaction(ConfigTree tree, ChangeLog changes, Znodes znodes, Author author, @Nullable Reversal reversal,
+			List<Edit> edits) {
 		this.tree = tree;
 		this.changes = changes;
 		this.znodes = znodes;
 		this.author = author;
+		this.recordedReason = (reversal != null) ? reversal.mark(author.reason()) : author.reason();
 		this.snapshot = tree.requireLoadedValues();
 		this.values = new ValueOperations(this.snapshot, znodes);
 		edits.forEach(this::add);
@@ -137,7 +141,7 @@ final class Transaction {
 		ChangeLogEntry change = ChangeLogEntry.ofProperty(path, key.application(), key.key(), previousValue,
 				edit.value(), this.author);
 		this.records.add(this.changes.toOperation(change));
-		this.records.add(new ConfigRecord(this.author.by(), this.author.reason(), edit.value(), null, null)
+		this.records.add(new ConfigRecord(this.author.by(), this.recordedReason, edit.value(), null, null)
 			.toCreateOperation(key, this.znodes));
 	}
 

@@ -15,6 +15,9 @@
  * <li>Each instance reads the value, and reports whether it uses it. {@code ConfigViews}
  * shows these {@code Reports} together with the value.</li>
  * </ol>
+ * <p>
+ * {@code PropertyHistory} reconstructs earlier values from the records. {@code Undo} and
+ * {@code Rollback} turn them into the edits of a new step.
  */
 @NullMarked
 package io.roster.registry.config;

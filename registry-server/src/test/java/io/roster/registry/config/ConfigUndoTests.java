@@ -119,9 +119,9 @@ class ConfigUndoTests extends AbstractServerTests {
 		ApplicationHistory history = new ApplicationHistory(tree, "aged");
 		Step step = history.steps().get(0);
 		Instant day29 = step.at().plus(Duration.ofDays(29));
-		assertThat(new Undo(history, step, tree, (version) -> true, day29).edits()).hasSize(1);
+		assertThat(Undo.plan(history, step, (version) -> true, day29).edits()).hasSize(1);
 		assertThatExceptionOfType(ProblemException.class)
-			.isThrownBy(() -> new Undo(history, step, tree, (version) -> true, day29.plus(Duration.ofDays(2))))
+			.isThrownBy(() -> Undo.plan(history, step, (version) -> true, day29.plus(Duration.ofDays(2))))
 			.withMessageContaining("older than 30 days");
 	}
 
@@ -166,6 +166,32 @@ class ConfigUndoTests extends AbstractServerTests {
 		assertThat(many.get("total").asInt()).isEqualTo(202);
 		assertThat(many.findValuesAsString("application")).hasSize(201).endsWith("sought-too");
 		assertThat(this.api.json("/api/v1/config").has("found")).isFalse();
+	}
+
+	@Test
+	void aSearchShowsAMatchThatIsLateInALongValue() throws Exception {
+		String value = "😀".repeat(100) + "Far-Away" + "y".repeat(100);
+		step("lengthy", "{'key':'a','value':'" + value + "'},{'key':'b','value':'far-away" + value + "'}");
+		JsonNode found = this.api.json("/api/v1/config?search=far-away").at("/found/properties");
+		assertThat(found.at("/0/value").asString()).isEqualTo("😀".repeat(50) + "…");
+		assertThat(found.at("/0/excerpt").asString())
+			.isEqualTo("…" + "😀".repeat(40) + "Far-Away" + "y".repeat(40) + "…");
+		assertThat(found.get(1).has("excerpt")).isFalse();
+	}
+
+	@Test
+	void anUndoWithAReasonIsMarkedAndKeepsItsReason() throws Exception {
+		String first = step("marked", "{'key':'a','value':'1'}");
+		assertThat(this.api.json("/api/v1/config/marked/history/undo").get("deletesMost").asBoolean()).isTrue();
+		this.api.send("POST", "/api/v1/config/marked/history/undo", ApiClient.body("version", first, "reason", "a: b"));
+		JsonNode steps = this.api.json("/api/v1/config/marked/history/steps").get("steps");
+		assertThat(steps.at("/0/reason").asString()).isEqualTo("a: b");
+		assertThat(steps.at("/0/reversal")).isEqualTo(ApiClient.parse(ApiClient.body("kind", "UNDO", "step", first)));
+		assertThat(steps.get(1).has("reversal")).isFalse();
+
+		JsonNode refusal = ApiClient.json(undo("marked", first));
+		assertThat(refusal.get("cause").asString()).isEqualTo("WRITTEN_AGAIN");
+		assertThat(refusal.at("/properties/0/key").asString()).isEqualTo("a");
 	}
 
 	private void assertRefused(String application, String version, String cause) throws Exception {

@@ -52,6 +52,8 @@ class ArgumentsTests {
 			drain --host a --host b              | only once
 			services bikesvc --host a            | either SERVICE or --host
 			services --host a --watch            | --watch does not work with --host
+			config rollback bikesvc              | VERSION
+			config rollback bikesvc yesterday    | the number of a step
 			config undo bikesvc price            | roster config revert
 			revoke invoices                      | --why
 			config                               | subcommand

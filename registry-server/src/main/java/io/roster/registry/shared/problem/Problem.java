@@ -152,6 +152,13 @@ public enum Problem implements ProblemType {
 	UNDO_REFUSED(HttpStatus.CONFLICT, "The step cannot be undone",
 			"Write the values that you want as a new step; nothing was changed."),
 
+	/** The history does not prove the values that an application had after a step. */
+	ROLLBACK_REFUSED(HttpStatus.CONFLICT, "The history cannot prove these values", "Nothing was changed."),
+
+	/** A rollback would delete more than half of an application's values. */
+	DELETES_MOST_VALUES(HttpStatus.CONFLICT, "Most values would be deleted",
+			"If that is intended, add --force, or force: true; nothing was changed."),
+
 	/**
 	 * The change affects ZooKeeper's own znodes, or affects a protected znode without
 	 * {@code force=true}.

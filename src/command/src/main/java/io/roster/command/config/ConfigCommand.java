@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "config", synopsisSubcommandLabel = "COMMAND",
 		subcommands = { ConfigImportCommand.class, ConfigApplyCommand.class, ConfigExportCommand.class,
-				ConfigUndoCommand.class },
+				ConfigRollbackCommand.class, ConfigUndoCommand.class },
 		description = "Show and change the configuration of applications. 'application' stands for all of them.")
 public final class ConfigCommand extends Subcommand {
 
@@ -154,7 +154,7 @@ public final class ConfigCommand extends Subcommand {
 		for (JsonObject version : Api.entries(found, "versions")) {
 			String value = Objects.requireNonNullElse(version.getString("value"), "(deleted)");
 			rows.add(List.of(version.getString("version"), value, Terminal.formatTime(version.getString("at")),
-					version.getString("by", ""), version.getString("reason", "")));
+					version.getString("by", ""), ConfigSteps.describeReason(version)));
 		}
 		terminal().printTable(rows);
 		return exitCodeAfter(found, terminal().isJson);

@@ -27,7 +27,7 @@ final class ConfigSteps {
 		for (JsonObject step : steps) {
 			List<String> keys = Api.entries(step, "changes").stream().map(ConfigSteps::describeKey).toList();
 			rows.add(List.of(step.getString("version"), Terminal.formatTime(step.getString("at")),
-					step.getString("by", ""), step.getString("reason", ""), Names.abbreviated(keys)));
+					step.getString("by", ""), describeReason(step), Names.abbreviated(keys)));
 		}
 		terminal.printTable(rows);
 		if (found.getInt("total") > steps.size()) {
@@ -45,9 +45,27 @@ final class ConfigSteps {
 			text += ", by " + step.getString("by");
 		}
 		if (step.isString("reason")) {
-			text += " (" + step.getString("reason") + ")";
+			text += " (" + describeReason(step) + ")";
 		}
 		return text;
+	}
+
+	/**
+	 * Returns the reason of a step or a version, after the mark of an undo or a rollback.
+	 */
+	static String describeReason(JsonObject step) {
+		String reason = step.getString("reason", "");
+		JsonObject reversal = step.getObject("reversal");
+		if (reversal == null) {
+			return reason;
+		}
+		String mark = (isUndo(reversal) ? "Undo of step " : "Rollback to step ") + reversal.getString("step");
+		return reason.equals(mark) ? mark : mark + ": " + reason;
+	}
+
+	/** Returns whether the mark of a step is that of an undo, and not of a rollback. */
+	static boolean isUndo(JsonObject reversal) {
+		return "UNDO".equals(reversal.getString("kind"));
 	}
 
 	private static String describeKey(JsonObject change) {

@@ -1,14 +1,13 @@
 package io.roster.command.config;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
-import io.roster.command.api.Api;
 import io.roster.command.subcommand.Subcommand;
 import io.roster.command.terminal.Failure;
-import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,7 +20,9 @@ import picocli.CommandLine.Parameters;
 @Command(name = "undo", description = "Undo a step: all the values that were written together, or none.", footer = { "",
 		"Changed values return, new ones are deleted, and deleted ones come back, in all profiles that the step "
 				+ "wrote. The command changes nothing if a value was written again since, or if the history "
-				+ "may be incomplete. An undo is a new step, so a second undo without VERSION undoes the first." })
+				+ "may be incomplete. An undo is a new step, so a second undo without VERSION undoes the first. "
+				+ "At a terminal and without VERSION, the command asks before it undoes an undo or a rollback, "
+				+ "and before it deletes more than half of the values. Otherwise it warns." })
 final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 
 	private static final String UNSUPPORTED = "this server cannot undo a step. Upgrade registry-server, "
@@ -43,59 +44,48 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 	 */
 	@Override
 	public Integer call() {
-		if (this.version != null && !this.version.matches("\\d+")) {
-			throw new Failure(Failure.USAGE,
-					"VERSION is the number of a step, but is '%s'. For a single property, see: roster config revert"
-						.formatted(this.version));
+		if (this.version != null) {
+			ConfigReversal.requireNumber(this.version);
 		}
-		Api api = createApi();
-		// A preview does not show whether it is stale, so select the server with another
-		// request first.
-		JsonObject stored = api.get(Api.path("/config/%s", this.application));
-		ConfigDiff diff = readPreview(api);
-		diff.json().put("dryRun", this.options.dryRun);
-		terminal().print(Terminal.escape("Undo of " + ConfigSteps.describe(diff.json().getObject("step")) + ":"));
-		diff.print(terminal(), diff.application());
+		ConfigReversal undo = new ConfigReversal(terminal(), createApi(), this.options, this.application, "undo",
+				UNSUPPORTED);
+		ConfigDiff diff = undo.preview(this.version, "Undo of ");
+		JsonObject step = diff.json().getObject("step");
 		if (!diff.hasChanges()) {
 			terminal().printError("warning: this step has changed no value. For an earlier value, "
 					+ "see: roster config history APPLICATION KEY");
 		}
-		if (this.options.dryRun) {
-			terminal().print("This is a dry run. Nothing was changed.");
-			ValueUsage.warnIfNoInstances(stored, terminal());
-			terminal().printJson(diff.json());
-			return 0;
+		List<String> warnings = findWarnings(diff, step);
+		warnings.forEach((warning) -> terminal().printError("warning: " + warning));
+		if (!warnings.isEmpty() && this.version == null && terminal().isTerminal && !this.options.dryRun) {
+			ask(step.getString("version"));
 		}
-		if (diff.hasChanges()) {
-			write(api, diff);
-		}
-		List<ConfigEdit> edits = diff.edits(false);
-		UsageWait wait = new UsageWait(terminal(), api, this.options);
-		wait.await(edits);
-		diff.addUsage(wait, edits);
-		terminal().printJson(diff.json());
-		return wait.report(edits);
+		// Names the step of the preview, because another step may be the latest by now.
+		return undo.finish(diff, Map.of("version", step.getString("version")));
 	}
 
-	private ConfigDiff readPreview(Api api) {
-		String query = (this.version != null) ? "?version=" + this.version : "";
-		JsonObject preview = api.read(path() + query).requireSupported(UNSUPPORTED).requireCurrent();
-		return new ConfigDiff(preview.getString("application"), preview);
-	}
-
-	/** Names the step of the preview, because another step may be the latest by now. */
-	private void write(Api api, ConfigDiff diff) {
-		JsonObject body = new JsonObject();
-		body.put("version", diff.json().getObject("step").getString("version"));
-		if (this.options.why != null) {
-			body.put("reason", this.options.why);
+	private static List<String> findWarnings(ConfigDiff diff, JsonObject step) {
+		List<String> warnings = new ArrayList<>();
+		JsonObject reversal = step.getObject("reversal");
+		if (reversal != null) {
+			warnings.add("this step is itself %s, so the values that it has replaced come back"
+				.formatted(ConfigSteps.isUndo(reversal) ? "an undo" : "a rollback"));
 		}
-		diff.json().putAll(api.call("POST", path(), body, Map.of()).requireSupported(UNSUPPORTED).requireSuccess());
-		terminal().print("Written.");
+		if (diff.json().getBoolean("deletesMost")) {
+			warnings.add("the undo deletes " + ConfigReversal.describeDeletions(diff));
+		}
+		return warnings;
 	}
 
-	private String path() {
-		return Api.path("/config/%s/history/undo", this.application);
+	private void ask(String step) {
+		try {
+			terminal().requireYes("Undo step " + step + "?", System.in);
+		}
+		catch (Failure ex) {
+			throw new Failure(ex.exitCode(),
+					"nothing was changed. To skip the question, name the step: roster config undo %s %s"
+						.formatted(this.application, step));
+		}
 	}
 
 }

@@ -1,5 +1,8 @@
 package io.roster.command.config;
 
+import java.io.ByteArrayInputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.Map;
 
@@ -15,7 +18,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The commands {@code config history} without a key, and {@code config undo}. */
+/**
+ * The commands {@code config history} without a key, {@code config undo} and
+ * {@code config rollback}.
+ */
 class ConfigStepsTests {
 
 	private static final String STEPS = "GET /config/shop/history/steps?limit=1000";
@@ -25,6 +31,12 @@ class ConfigStepsTests {
 	private static final String PREVIEW = """
 			{'application':'shop','step':{'version':'7','at':'2020-01-15T04:00:00Z','by':'ann','reason':'sale\\u001b'},
 			'changes':[{'key':'price','before':'4','value':'3'},{'profile':'dev','key':'new','before':'1'}]}""";
+
+	private static final String ROLLBACK = "POST /config/shop/history/rollback";
+
+	private static final String ROLLBACK_PREVIEW = "GET /config/shop/history/rollback?version=7";
+
+	private static final String DELETES_MOST = PREVIEW.replace("'changes'", "'stored':1,'deletesMost':true,'changes'");
 
 	@RegisterExtension
 	final StubServer server = new StubServer();
@@ -110,6 +122,77 @@ class ConfigStepsTests {
 		this.server.answer(STEPS, status, "{'type':'urn:roster:problem:" + problem + "'}");
 		this.server.answer("GET /config/shop/history/undo", status, "{'type':'urn:roster:problem:" + problem + "'}");
 		this.server.run("config", command, "shop").assertFailed(1, "Upgrade registry-server");
+	}
+
+	@Test
+	void theHistoryMarksUndosAndRollbacks() {
+		this.server.answer(STEPS, """
+				{'steps':[{'version':'9','reason':'too cheap','reversal':{'kind':'ROLLBACK','step':'5'},'changes':[]},
+				{'version':'8','reason':'Undo of step 7','reversal':{'kind':'UNDO','step':'7'},'changes':[]}]}""");
+		assertThat(this.server.run("config", "history", "shop").lines()).map((line) -> line.replaceAll(" +", " "))
+			.contains("9 Rollback to step 5: too cheap", "8 Undo of step 7");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "MOST, deletes 1 of the 1 values of shop", "UNDO, is itself an undo",
+			"ROLLBACK, is itself a rollback" })
+	void aRiskyUndoAsksAtATerminalAndWarnsElsewhere(String risk, String warning) {
+		String preview = risk.equals("MOST") ? DELETES_MOST
+				: PREVIEW.replace("'by'", "'reversal':{'kind':'" + risk + "','step':'5'},'by'");
+		this.server.answer("GET /config/shop/history/undo", preview);
+		this.server.answer("GET /config/shop/history/undo?version=7", preview);
+		atTerminal("no", "config", "undo", "shop").assertFailed(1, warning, "roster config undo shop 7");
+		atTerminal("no", "config", "undo", "shop", "--dry-run").assertFailed(0, warning);
+		assertThat(this.server.calls()).doesNotContain(UNDO);
+
+		assertThat(atTerminal("yes", "config", "undo", "shop").out()).contains("Written.");
+		assertThat(atTerminal("no", "config", "undo", "shop", "7").out()).contains("Written.");
+		Run script = this.server.run("config", "undo", "shop");
+		script.assertFailed(0, warning);
+		assertThat(script.out()).contains("Written.");
+	}
+
+	@Test
+	void anOrdinaryUndoDoesNotAsk() {
+		assertThat(atTerminal("no", "config", "undo", "shop").out()).contains("Written.");
+	}
+
+	@Test
+	void aRollbackNeedsForceToDeleteMostValues() throws Exception {
+		this.server.answer(ROLLBACK_PREVIEW, DELETES_MOST);
+		this.server.answer(ROLLBACK, "{'version':'9'}");
+		this.server.run("config", "rollback", "shop", "7").assertFailed(1, "1 of the 1 values of shop", "--force");
+		assertThat(this.server.run("config", "rollback", "shop", "7", "--force", "--dry-run").lines())
+			.contains("- price=4", "This is a dry run. Nothing was changed.");
+		assertThat(this.server.calls()).doesNotContain(ROLLBACK);
+		assertThat(this.server.run("config", "rollback", "shop", "7", "--force").lines()).endsWith("Written.",
+				"In use by 1 of 1.");
+
+		this.server.answer(ROLLBACK, 409, "{'detail':'not certain'}");
+		this.server.run("config", "rollback", "shop", "7", "--force", "--why", "sale").assertFailed(1, "not certain");
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("version", "7", "force", true, "reason", "sale"));
+	}
+
+	@Test
+	void aRollbackThatSomebodyElseHasJustMadeSucceedsWithoutClaimingAWrite() {
+		this.server.answer(ROLLBACK_PREVIEW, PREVIEW);
+		this.server.answer(ROLLBACK, "{'changes':[]}");
+		assertThat(this.server.run("config", "rollback", "shop", "7").lines())
+			.contains("shop has these values already.")
+			.doesNotContain("Written.");
+	}
+
+	private Run atTerminal(String typed, String... arguments) {
+		InputStream keyboard = System.in;
+		System.setIn(new ByteArrayInputStream((typed + "\n").getBytes(StandardCharsets.UTF_8)));
+		System.setProperty("roster.terminal", "true");
+		try {
+			return this.server.run(arguments);
+		}
+		finally {
+			System.clearProperty("roster.terminal");
+			System.setIn(keyboard);
+		}
 	}
 
 }

@@ -142,6 +142,20 @@ class ConfigCommandIT {
 		assertThat(this.roster.output("config", "export", "ferry")).isEqualTo(before);
 	}
 
+	@Test
+	void aRollbackGoesBackOverSeveralStepsAndIsRepeatable() throws Exception {
+		this.roster.answering("price: 3\nstops: [a, b]").output("config", "import", "tram", "-");
+		String before = this.roster.output("config", "export", "tram");
+		String good = this.roster.output("config", "history", "tram").lines().toList().get(1).split(" ")[0];
+		this.roster.answering("price: 4\nstops: [a]").output("config", "import", "tram", "-");
+		this.roster.output("config", "set", "tram,dev", "price", "5");
+
+		assertThat(this.roster.output("config", "rollback", "tram", good, "--why", "winter")).contains("Written.");
+		assertThat(this.roster.output("config", "export", "tram")).isEqualTo(before);
+		assertThat(this.roster.output("config", "rollback", "tram", good)).contains("tram has these values already.");
+		assertThat(this.roster.output("config", "history", "tram")).contains("Rollback to step " + good + ": winter");
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "yaml", "properties" })
 	void anImportOfAnExportChangesNothing(String format) throws Exception {

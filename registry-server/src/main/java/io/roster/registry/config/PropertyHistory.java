@@ -1,0 +1,181 @@
+package io.roster.registry.config;
+
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+import io.roster.registry.config.Refusal.Cause;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The records and the stored value of one property, from which its earlier values are
+ * reconstructed. An undo, a rollback and the difference of a step all use this class.
+ *
+ * @param key the property
+ * @param since the transaction in which its history began, or {@link #NEVER}
+ * @param records the records that are left, by their sequence numbers. These begin at 0,
+ * so a missing number is a lost record
+ * @param current the stored value, or {@code null} if there is none
+ */
+record PropertyHistory(PropertyKey key, long since, NavigableMap<Integer, PropertyVersion> records,
+		@Nullable PropertyNodes current) {
+
+	/** Later than any transaction. */
+	static final long NEVER = Long.MAX_VALUE;
+
+	/** Returns the sequence number of the step's record, or {@code null}. */
+	@Nullable Integer numberOf(Step step) {
+		for (Map.Entry<Integer, PropertyVersion> each : this.records.entrySet()) {
+			if (each.getValue().by() != null && each.getValue().version().equals(step.version())) {
+				return each.getKey();
+			}
+		}
+		return null;
+	}
+
+	/** Returns the value that a record has, or {@code null} for a deletion. */
+	@Nullable String valueOf(int number) {
+		return Objects.requireNonNull(this.records.get(number)).value();
+	}
+
+	/** Returns whether a record of the step may be among the lost ones. */
+	boolean mayHaveLost(Step step) {
+		long version = Long.parseLong(step.version());
+		if (this.since > version) {
+			return false;
+		}
+		Map.Entry<Integer, PropertyVersion> oldest = this.records.firstEntry();
+		return oldest == null || (oldest.getKey() > 0 && versionOf(oldest.getKey()) > version);
+	}
+
+	/** Returns whether the property has not been written since the given record. */
+	boolean isCurrent(int number) {
+		if (this.current != null) {
+			return Long.parseLong(this.current.version()) == versionOf(number);
+		}
+		return valueOf(number) == null && number == this.records.lastKey();
+	}
+
+	/**
+	 * Returns whether it is certain that no restore has created the record. A restored
+	 * value has another version than its record, so Roster records it as external before
+	 * it replaces it.
+	 */
+	boolean isOriginal(int number) {
+		boolean leadsToCurrentValue = this.current != null && isCurrent(this.records.lastKey())
+				&& this.records.tailMap(number)
+					.values()
+					.stream()
+					.allMatch((each) -> each.by() != null && each.value() != null);
+		return leadsToCurrentValue || versionOf(number) == this.since;
+	}
+
+	/** Returns the value that the given record has replaced. */
+	PastValue valueBefore(int number) {
+		// If another program deletes a value, the history learns it only minutes later.
+		if (number == 0 || createdAt() == versionOf(number)) {
+			return PastValue.of(null);
+		}
+		PropertyVersion earlier = this.records.get(number - 1);
+		return (earlier != null) ? PastValue.of(earlier.value()) : PastValue.unknown(Cause.TRIMMED);
+	}
+
+	/** Returns the value that the property had after the given transaction. */
+	PastValue valueAfter(long version) {
+		if (this.current != null && Long.parseLong(this.current.version()) <= version) {
+			return PastValue.of(this.current.value());
+		}
+		for (int number : this.records.descendingKeySet()) {
+			if (versionOf(number) <= version) {
+				return valueSince(number, version);
+			}
+		}
+		return valueBeforeRecords(version);
+	}
+
+	/** Returns the record's value, if it is certain that it lasted until the version. */
+	private PastValue valueSince(int number, long version) {
+		PastValue recorded = PastValue.of(valueOf(number));
+		if (versionOf(number) == version) {
+			return recorded;
+		}
+		Integer next = this.records.higherKey(number);
+		if (next != null && next != number + 1) {
+			return PastValue.unknown(Cause.TRIMMED);
+		}
+		if (isCreatedBetween(version, (next != null) ? versionOf(next) : NEVER)) {
+			// Nothing tells when another program has deleted the recorded value.
+			return (recorded.value() == null) ? recorded : PastValue.unknown(Cause.OTHER_PROGRAM);
+		}
+		if (next != null && isStep(next)) {
+			return valueBefore(next);
+		}
+		return (isCurrent(number) || knowsAllWritesSince(number)) ? recorded : PastValue.unknown(Cause.OTHER_PROGRAM);
+	}
+
+	private PastValue valueBeforeRecords(long version) {
+		if (this.since <= version) {
+			return PastValue.unknown(Cause.TRIMMED);
+		}
+		Integer first = this.records.isEmpty() ? null : this.records.firstKey();
+		long firstTrace = (first != null) ? Math.min(this.since, versionOf(first)) : this.since;
+		if (isCreatedBetween(version, firstTrace)) {
+			return PastValue.of(null);
+		}
+		if (first != null && first > 0) {
+			return PastValue.unknown(Cause.TRIMMED);
+		}
+		return (first != null && isStep(first)) ? valueBefore(first) : PastValue.unknown(Cause.OTHER_PROGRAM);
+	}
+
+	/**
+	 * Returns whether no write is missing. Of several writes by other programs, only the
+	 * last gets a record, but the znode counts them all.
+	 */
+	private boolean knowsAllWritesSince(int number) {
+		if (this.current == null || createdAt() > versionOf(number)) {
+			return false;
+		}
+		Set<Long> writes = new TreeSet<>(Set.of(Long.parseLong(this.current.version())));
+		this.records.keySet().forEach((each) -> writes.add(versionOf(each)));
+		long updates = writes.stream().filter((each) -> each > createdAt()).count();
+		return updates == PropertyNodes.stat(this.current.node()).getVersion();
+	}
+
+	private boolean isCreatedBetween(long after, long until) {
+		return this.current != null && createdAt() > after && createdAt() <= until;
+	}
+
+	private long createdAt() {
+		return (this.current != null) ? this.current.node().czxid() : NEVER;
+	}
+
+	private boolean isStep(int number) {
+		return Objects.requireNonNull(this.records.get(number)).by() != null;
+	}
+
+	private long versionOf(int number) {
+		return Long.parseLong(Objects.requireNonNull(this.records.get(number)).version());
+	}
+
+	/**
+	 * An earlier value of a property, or the cause for which it is unknown.
+	 *
+	 * @param value the value, or {@code null} if there was none or it is unknown
+	 * @param gap the cause, or {@code null} if the value is known
+	 */
+	record PastValue(@Nullable String value, @Nullable Cause gap) {
+
+		static PastValue of(@Nullable String value) {
+			return new PastValue(value, null);
+		}
+
+		static PastValue unknown(Cause gap) {
+			return new PastValue(null, gap);
+		}
+
+	}
+
+}

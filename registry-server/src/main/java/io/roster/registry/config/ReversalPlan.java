@@ -1,0 +1,70 @@
+package io.roster.registry.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The edits with which an undo or a rollback brings earlier values back.
+ */
+final class ReversalPlan {
+
+	private final Step step;
+
+	private final int stored;
+
+	private final List<Edit> edits = new ArrayList<>();
+
+	private final List<DiffView.Line> lines = new ArrayList<>();
+
+	ReversalPlan(ApplicationHistory history, Step step) {
+		this.step = step;
+		this.stored = (int) history.properties().stream().filter((each) -> each.current() != null).count();
+	}
+
+	/** Adds an edit, unless the property has this value. {@code null} deletes it. */
+	void bringBack(PropertyHistory property, @Nullable String value) {
+		PropertyKey key = property.key();
+		PropertyNodes current = property.current();
+		String storedValue = (current != null) ? current.value() : null;
+		if (!Objects.equals(storedValue, value)) {
+			String version = (current != null) ? current.version() : Precondition.NO_VERSION;
+			this.edits.add(new Edit(key, value, Precondition.ofVersion("version", version)));
+			this.lines.add(new DiffView.Line(PropertyKey.profileOf(key.application()), key.key(), storedValue, value,
+					version));
+		}
+	}
+
+	/** Returns the step that is undone, or whose values come back. */
+	Step step() {
+		return this.step;
+	}
+
+	/**
+	 * Returns the edits, each on the condition that its property is not written first.
+	 */
+	List<Edit> edits() {
+		return this.edits;
+	}
+
+	/** Returns the edits, with the values that they replace. */
+	List<DiffView.Line> lines() {
+		return this.lines;
+	}
+
+	/** Returns the number of values that the application has in all its profiles. */
+	int stored() {
+		return this.stored;
+	}
+
+	long deletions() {
+		return this.edits.stream().filter((edit) -> edit.value() == null).count();
+	}
+
+	boolean deletesMost() {
+		return deletions() * 2 > this.stored;
+	}
+
+}

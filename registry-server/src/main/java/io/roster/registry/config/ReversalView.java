@@ -1,0 +1,29 @@
+package io.roster.registry.config;
+
+import java.time.Instant;
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The preview or the result of an undo or a rollback.
+ */
+@Schema(name = "ConfigurationUndoResult", description = "What an undo or a rollback changes.")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+record ReversalView(@Schema(description = "Without a profile", example = "bikesvc") String application, Step step,
+		@Schema(description = "before is stored now, and value afterwards") List<DiffView.Line> changes,
+		@Schema(description = "The number of values before the changes, in all profiles", example = "12") int stored,
+		@Schema(description = "Whether more than half of these values are deleted") boolean deletesMost,
+		@Schema(description = "The new step. Missing if nothing was written",
+				example = "4294967325") @Nullable String version,
+		@Schema(description = "When it was written") @Nullable Instant at) {
+
+	static ReversalView of(String context, ReversalPlan plan, @Nullable StepView written) {
+		return new ReversalView(PropertyKey.withoutProfile(context), plan.step(), plan.lines(), plan.stored(),
+				plan.deletesMost(), (written != null) ? written.version() : null,
+				(written != null) ? written.at() : null);
+	}
+
+}

@@ -1,0 +1,86 @@
+package io.roster.registry.config;
+
+import java.time.Instant;
+import java.util.concurrent.CompletableFuture;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.thread.Tasks;
+import io.roster.coordination.znode.Znodes;
+import io.roster.http.stream.WriterThreads;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.ChangeLog;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Plans undos and rollbacks from the current history, and writes them.
+ */
+@Component
+@RequiredArgsConstructor
+class Reversals {
+
+	private final Coordination coordination;
+
+	private final ConfigTree tree;
+
+	private final ConfigWriter writer;
+
+	private final ValueRules rules;
+
+	private final ChangeLog changes;
+
+	private final WriterThreads threads;
+
+	/** Plans the undo of a step, by default of the latest. */
+	CompletableFuture<ReversalPlan> planUndo(String application, @Nullable String version) {
+		return Tasks.withTimeout(readHistory(application).thenApplyAsync(
+				(history) -> validate(
+						Undo.plan(history, history.requireStep(version), this.changes::hasTransaction, Instant.now())),
+				this.threads::execute));
+	}
+
+	/** Plans the rollback to the values after a step. */
+	CompletableFuture<ReversalPlan> planRollback(String application, String version) {
+		return Tasks.withTimeout(readHistory(application).thenCompose(this::prepareRollback)
+			.thenApplyAsync((rollback) -> validate(rollback.plan(version)), this.threads::execute));
+	}
+
+	private CompletableFuture<Rollback> prepareRollback(ApplicationHistory history) {
+		return ForgottenProperties.read(history, this.tree, Znodes.of(this.coordination))
+			.thenApplyAsync(
+					(forgotten) -> new Rollback(history, forgotten, this.changes::hasTransaction, Instant.now()),
+					this.threads::execute);
+	}
+
+	private CompletableFuture<ApplicationHistory> readHistory(String application) {
+		return this.tree.catchUp()
+			.thenCompose((done) -> this.changes.caughtUp())
+			.thenApplyAsync((done) -> new ApplicationHistory(this.tree, application), this.threads::execute);
+	}
+
+	private ReversalPlan validate(ReversalPlan plan) {
+		this.rules.validate(plan.edits());
+		return plan;
+	}
+
+	/**
+	 * Returns the preview, or throws the exception that {@link #write} would fail with.
+	 */
+	ReversalView preview(String application, ReversalPlan plan, Author author) {
+		this.writer.validate(plan.edits(), author);
+		return ReversalView.of(application, plan, null);
+	}
+
+	/** Writes the plan as one marked step, unless it has no edits. */
+	CompletableFuture<ReversalView> write(String application, ReversalPlan plan, Author given, Reversal reversal) {
+		if (plan.edits().isEmpty()) {
+			return CompletableFuture.completedFuture(ReversalView.of(application, plan, null));
+		}
+		Author author = (given.reason() != null) ? given : new Author(given.by(), reversal.defaultReason());
+		return this.writer.write(plan.edits(), author, reversal)
+			.thenApply((step) -> ReversalView.of(application, plan, step));
+	}
+
+}

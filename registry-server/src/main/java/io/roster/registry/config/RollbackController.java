@@ -1,0 +1,116 @@
+package io.roster.registry.config;
+
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.problem.ProblemException;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.problem.Problem;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.http.HttpStatus;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.RequestBody;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Controller that returns an application's configuration to the values after a step.
+ */
+@Tag(name = "Configuration")
+@RestController
+@RequestMapping("/api/v1/config/{application}/history/rollback")
+@RequiredArgsConstructor
+class RollbackController {
+
+	private static final int MAX_ATTEMPTS = 3;
+
+	private final Reversals reversals;
+
+	@Operation(summary = "List what a rollback would change")
+	@ApiResponse(responseCode = "404",
+			description = "The application has no such step. The answer names the oldest version that the history can prove.")
+	@ApiResponse(responseCode = "409", description = "The history cannot prove the values.")
+	@GetMapping
+	CompletableFuture<ReversalView> previewRollback(@PathVariable String application,
+			@Parameter(description = "The step.", example = "4294967320") @RequestParam String version,
+			HttpServletRequest request) {
+		Author author = Author.of(request, null);
+		return this.reversals.planRollback(requireNoProfile(application), Step.requireValidVersion(version))
+			.thenApply((plan) -> this.reversals.preview(application, plan, author));
+	}
+
+	@Operation(summary = "Roll back to a step",
+			description = "Gives the application and all its profiles the values that they had after the step, "
+					+ "as one new step. A repeated request writes nothing.")
+	@ApiResponse(responseCode = "404",
+			description = "The application has no such step. The answer names the oldest version that the history can prove.")
+	@ApiResponse(responseCode = "409",
+			description = "The history cannot prove the values, or most values would be deleted without force.")
+	@PostMapping
+	CompletableFuture<ReversalView> rollBack(@PathVariable String application, @RequestBody RollbackBody body,
+			HttpServletRequest request) {
+		String version = body.version();
+		if (version == null) {
+			throw new InvalidRequestException("version", "version is missing: name the step to go back to.");
+		}
+		return attempt(requireNoProfile(application), Step.requireValidVersion(version),
+				Boolean.TRUE.equals(body.force()), Author.of(request, body.reason()), MAX_ATTEMPTS);
+	}
+
+	/**
+	 * Plans again after a conflict, so that two operators who send the same rollback at
+	 * once both succeed. While the other one is arriving, its values can look like those
+	 * of another program.
+	 */
+	private CompletableFuture<ReversalView> attempt(String application, String version, boolean force, Author author,
+			int attemptsLeft) {
+		return this.reversals.planRollback(application, version).thenCompose((plan) -> {
+			if (plan.deletesMost() && !force) {
+				throw Problem.DELETES_MOST_VALUES.exception("The rollback would delete %d of the %d values of %s."
+					.formatted(plan.deletions(), plan.stored(), application));
+			}
+			return this.reversals.write(application, plan, author, new Reversal(Reversal.Kind.ROLLBACK, version));
+		}).exceptionallyCompose((failure) -> {
+			if (attemptsLeft > 1 && isConflict(failure)) {
+				return attempt(application, version, force, author, attemptsLeft - 1);
+			}
+			return CompletableFuture.failedFuture(failure);
+		});
+	}
+
+	private static boolean isConflict(Throwable failure) {
+		Throwable cause = (failure instanceof CompletionException) ? failure.getCause() : failure;
+		return cause instanceof ProblemException problem
+				&& (problem.getStatusCode().isSameCodeAs(HttpStatus.PRECONDITION_FAILED)
+						|| problem.getStatusCode().isSameCodeAs(HttpStatus.CONFLICT));
+	}
+
+	/** A caller who names one profile does not expect that the others change. */
+	private static String requireNoProfile(String application) {
+		if (PropertyKey.profileOf(PropertyKey.requireValidApplication(application)) != null) {
+			throw new InvalidRequestException("application", "A rollback includes all profiles. Name %s, and not %s."
+				.formatted(PropertyKey.withoutProfile(application), application));
+		}
+		return application;
+	}
+
+	@Schema(name = "ConfigurationRollback", description = "The step to go back to.")
+	record RollbackBody(
+			@Schema(description = "The version of the step.", example = "4294967320") @Nullable String version,
+			@Schema(description = "Why.", example = "bad release") @Nullable String reason,
+			@Schema(description = "Allows deleting more than half of the values.") @Nullable Boolean force) {
+	}
+
+}

@@ -1,0 +1,49 @@
+package io.roster.registry.config;
+
+import java.util.ArrayList;
+import java.util.List;
+
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.config.PropertyHistory.PastValue;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The values that a step has written, and those that it has replaced.
+ */
+@Schema(name = "ConfigurationStepDiff", description = "What a step has changed.")
+record StepDiffView(@Schema(description = "Without a profile", example = "bikesvc") String application,
+		@Schema(description = "Whether the data may be out of date, because ZooKeeper is unreachable") boolean stale,
+		@Schema(description = "The id of the transaction", example = "4294967320") String version,
+		@Schema(description = "False if the history may have lost a property of the step") boolean complete,
+		@Schema(description = "By profile and key") List<Line> changes) {
+
+	static StepDiffView of(ApplicationHistory history, Step step, boolean stale) {
+		List<Line> lines = new ArrayList<>();
+		boolean complete = true;
+		for (PropertyHistory property : history.properties()) {
+			Integer number = property.numberOf(step);
+			if (number != null) {
+				PropertyKey key = property.key();
+				PastValue before = property.valueBefore(number);
+				lines.add(new Line(PropertyKey.profileOf(key.application()), key.key(), before.value(),
+						property.valueOf(number), before.gap() == null));
+			}
+			else if (property.mayHaveLost(step)) {
+				complete = false;
+			}
+		}
+		return new StepDiffView(history.application(), stale, step.version(), complete, lines);
+	}
+
+	@Schema(name = "ConfigurationStepDiffLine", description = "A property before and after a step.")
+	@JsonInclude(JsonInclude.Include.NON_NULL)
+	record Line(@Schema(description = "Missing without a profile", example = "dev") @Nullable String profile,
+			@Schema(example = "ride.price") String key,
+			@Schema(description = "Missing for a new property, or if it is unknown",
+					example = "2.50") @Nullable String before,
+			@Schema(description = "Missing for a deletion", example = "2.75") @Nullable String value,
+			@Schema(description = "False if the history no longer has the earlier value") boolean beforeKnown) {
+	}
+
+}

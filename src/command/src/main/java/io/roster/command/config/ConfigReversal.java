@@ -1,0 +1,115 @@
+package io.roster.command.config;
+
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
+import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The requests and the output that an undo and a rollback have in common. The server
+ * computes the changes, and writes them atomically.
+ */
+final class ConfigReversal {
+
+	private final Terminal terminal;
+
+	private final Api api;
+
+	private final WriteOptions options;
+
+	private final String path;
+
+	private final String unsupported;
+
+	private final JsonObject stored;
+
+	/**
+	 * Reads the application's values. A preview does not show whether it is stale, so
+	 * this request selects the server.
+	 * @param action the last segment of the route
+	 * @param unsupported the message for a server that lacks the route
+	 */
+	ConfigReversal(Terminal terminal, Api api, WriteOptions options, String application, String action,
+			String unsupported) {
+		this.terminal = terminal;
+		this.api = api;
+		this.options = options;
+		this.path = Api.path("/config/%s/history/%s", application, action);
+		this.unsupported = unsupported;
+		this.stored = api.get(Api.path("/config/%s", application));
+	}
+
+	static void requireNumber(String version) {
+		if (!version.matches("\\d+")) {
+			throw new Failure(Failure.USAGE,
+					"VERSION is the number of a step, but is '%s'. For a single property, see: roster config revert"
+						.formatted(version));
+		}
+	}
+
+	/** Returns a text such as "47 of the 48 values of billing". */
+	static String describeDeletions(ConfigDiff diff) {
+		return "%d of the %d values of %s".formatted(diff.deletionCount(), diff.json().getInt("stored"),
+				diff.application());
+	}
+
+	/** Reads the changes, and prints them below the title and the step. */
+	ConfigDiff preview(@Nullable String version, String title) {
+		String query = (version != null) ? "?version=" + version : "";
+		JsonObject preview = this.api.read(this.path + query).requireSupported(this.unsupported).requireCurrent();
+		preview.put("dryRun", this.options.dryRun);
+		ConfigDiff diff = new ConfigDiff(preview.getString("application"), preview);
+		this.terminal.print(Terminal.escape(title + ConfigSteps.describe(preview.getObject("step")) + ":"));
+		diff.print(this.terminal, diff.application());
+		return diff;
+	}
+
+	/**
+	 * Unless this is a dry run, writes the changes and waits for the running instances to
+	 * report their use.
+	 * @param request the body of the request, without the reason
+	 * @return the exit code
+	 */
+	int finish(ConfigDiff diff, Map<String, ?> request) {
+		if (this.options.dryRun) {
+			this.terminal.print("This is a dry run. Nothing was changed.");
+			ValueUsage.warnIfNoInstances(this.stored, this.terminal);
+			this.terminal.printJson(diff.json());
+			return 0;
+		}
+		if (diff.hasChanges()) {
+			write(diff, request);
+		}
+		List<ConfigEdit> edits = diff.edits(false);
+		UsageWait wait = new UsageWait(this.terminal, this.api, this.options);
+		wait.await(edits);
+		diff.addUsage(wait, edits);
+		this.terminal.printJson(diff.json());
+		return wait.report(edits);
+	}
+
+	private void write(ConfigDiff diff, Map<String, ?> request) {
+		Map<String, Object> body = new HashMap<>(request);
+		if (this.options.why != null) {
+			body.put("reason", this.options.why);
+		}
+		List<ConfigEdit> shown = diff.edits(false);
+		diff.json()
+			.putAll(this.api.call("POST", this.path, body, Map.of())
+				.requireSupported(this.unsupported)
+				.requireSuccess());
+		if (!diff.edits(false).equals(shown)) {
+			this.terminal.print("Somebody has written values meanwhile. The changes are now:");
+			diff.print(this.terminal, diff.application());
+		}
+		if (diff.hasChanges()) {
+			this.terminal.print("Written.");
+		}
+	}
+
+}
