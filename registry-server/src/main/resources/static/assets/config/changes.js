@@ -1,5 +1,5 @@
-// Dialogs that write and delete properties, and undo steps. Each change is conditional on the
-// version that the user saw.
+// Dialogs that write and delete properties. Each change is conditional on the version that the
+// user saw.
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
@@ -7,7 +7,7 @@ import { callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField, restoreLineEndings } from '../dialog.js';
 import { redraw } from '../store.js';
 import { navigateTo } from '../router.js';
-import { renderDiff, renderDiffLines } from '../shared/diff.js';
+import { renderDiff } from '../shared/diff.js';
 import { principalName } from '../shared/author.js';
 import { breakable } from './breakable.js';
 
@@ -171,59 +171,4 @@ export const byKey = (a, b) => KEY_COLLATOR.compare(a.key, b.key);
 export function renderStepKey({ profile, key }) {
   const badge = html` <span class="pill">${t('config.step.profile', { profile })}</span>`;
   return html`<code>${breakable(key)}</code>${profile ? badge : nothing}`;
-}
-
-function undoEffect({ before, value }) {
-  if (value == null) {
-    return 'deleted';
-  }
-  return before == null ? 'restored' : 'changed';
-}
-
-function renderUndoChange(change) {
-  return html`<li>
-    <div>${renderStepKey(change)}</div>
-    <div class="diff code">${renderDiffLines(change.before, change.value)}</div>
-  </li>`;
-}
-
-function renderUndoPreview(changes) {
-  const byEffect = Map.groupBy(changes.toSorted(byKey), undoEffect);
-  const count = (effect) => byEffect.get(effect).length;
-  // Small groups come first, so that hundreds of changed values do not hide one deletion.
-  const effects = [...byEffect.keys()].sort((a, b) => count(a) - count(b));
-  const describe = (effect) => t('config.undo.' + effect, { count: count(effect) });
-  const renderGroup = (effect) =>
-    html`<section>
-      <h3>${describe(effect)}</h3>
-      <ul>
-        ${byEffect.get(effect).map(renderUndoChange)}
-      </ul>
-    </section>`;
-  // The later headings of a long list are out of sight.
-  const summary = html`<p><strong>${effects.map(describe).join(' · ')}</strong></p>`;
-  return html`${effects.length > 1 ? summary : nothing}
-    <div class="undo" role="group" aria-label=${t('diff.label')} tabindex="0">
-      ${effects.map(renderGroup)}
-    </div>`;
-}
-
-/** Shows the server's preview of an undo, and undoes the step after confirmation. */
-export function askUndo({ application, step, changes }, onChanged) {
-  const { version } = step;
-  openDialog({
-    title: t('config.undo.title', { application, version }),
-    text: t('config.undo.text'),
-    confirm: t('config.undo.confirm'),
-    content: html`<p class="soft">
-        ${formatTime(step.at)} · ${writerName(step)} · ${step.reason ?? t('author.noreason')}
-      </p>
-      ${renderUndoPreview(changes)}${renderReasonField(true)}`,
-    action: async ({ reason }) => {
-      await callApi('POST', apiPath`config/${application}/history/undo`, {
-        body: { version, reason },
-      });
-      onChanged();
-    },
-  });
 }

@@ -251,7 +251,7 @@ function renderMatches(application, matches) {
   const heading = html`<th scope="rowgroup" rowspan=${matches.length}>
     <a href=${link('config', [application], { q: answeredSearch })}>${breakable(application)}</a>
   </th>`;
-  const renderMatch = ({ key, value }, index) =>
+  const renderMatch = ({ key, value, excerpt }, index) =>
     html`<tr>
       ${index === 0 ? heading : nothing}
       <td>
@@ -259,7 +259,7 @@ function renderMatches(application, matches) {
           ><code>${marked(key, answeredSearch)}</code></a
         >
       </td>
-      <td><code>${marked(value, answeredSearch)}</code></td>
+      <td><code>${marked(excerpt ?? value, answeredSearch)}</code></td>
     </tr>`;
   return html`<tbody>
     ${matches.map(renderMatch)}

@@ -8,7 +8,14 @@ import { hasRole } from '../session.js';
 import { link, navigateTo } from '../router.js';
 import { renderDiff } from '../shared/diff.js';
 import { breakable } from './breakable.js';
-import { askRollBack, askUndo, byKey, renderStepKey, writerName } from './changes.js';
+import { askRollBack, byKey, renderStepKey, writerName } from './changes.js';
+import {
+  askReversal,
+  describeReversal,
+  explainRefusal,
+  givenReason,
+  renderStepDiff,
+} from './reversal.js';
 
 const STEPS_PER_PAGE = 25;
 /** The most steps that the server lists. */
@@ -17,8 +24,9 @@ const MAX_STEPS = 1_000;
 const MAX_UNFOLDED_KEYS = 4;
 
 /**
- * The number of steps to load, the versions of the open steps, and the user's last attempt to undo
- * a step: {version, route, busy, problem}. They last until the user selects another application.
+ * The number of steps to load, the versions of the open steps, and the user's last action on a step:
+ * {action, version, route, busy, problem, diff}. They last until the user selects another
+ * application.
  */
 let stepsState = null;
 
@@ -29,7 +37,11 @@ function renderReason(entry) {
   if (entry.by === null) {
     return nothing;
   }
-  return html` <small>· ${entry.reason ?? t('author.noreason')}</small>`;
+  const reason = html` <small>· ${givenReason(entry) ?? t('author.noreason')}</small>`;
+  if (!entry.reversal) {
+    return reason;
+  }
+  return html`${reason} <span class="pill reversal">${describeReversal(entry.reversal)}</span>`;
 }
 
 function renderValue(entry) {
@@ -142,35 +154,52 @@ function currentAttempt() {
   return stepsState.attempt?.route === state.route ? stepsState.attempt : null;
 }
 
-/** Loads the preview of an undo, and opens the dialog. A refusal is shown below the step. */
-async function previewUndo(application, version, onChanged) {
-  const attempt = { version, route: state.route, busy: true, problem: null };
+/** Runs an action on a step. Its failure is shown below the step. */
+async function attemptAction(action, version, run) {
+  const attempt = { action, version, route: state.route, busy: true, problem: null, diff: null };
   stepsState.attempt = attempt;
   redraw();
   try {
-    const path = apiPath`config/${application}/history/undo?version=${version}`;
-    const preview = await callApi('GET', path);
-    if (preview.changes.length === 0) {
-      attempt.problem = () => t('config.undo.empty');
-    } else if (attempt === currentAttempt()) {
-      askUndo(preview, onChanged);
-    }
+    await run(attempt);
   } catch (error) {
-    attempt.problem = () => describeRefusal(error);
+    attempt.problem = () => describeFailure(error);
   }
   attempt.busy = false;
   redraw();
   requestAnimationFrame(() =>
-    document.getElementById('undo-problem')?.scrollIntoView({ block: 'nearest' }),
+    document.getElementById('step-result')?.scrollIntoView({ block: 'nearest' }),
   );
 }
 
-/** The server words its refusals in English. */
-function describeRefusal(error) {
+/** Loads the preview of an undo or a rollback, and opens the dialog. */
+function previewReversal(action, application, version, onChanged) {
+  attemptAction(action, version, async (attempt) => {
+    const path = apiPath`config/${application}/history/${action}?version=${version}`;
+    const preview = await callApi('GET', path);
+    if (preview.changes.length === 0) {
+      attempt.problem = () => t(`config.${action}.empty`);
+    } else if (attempt === currentAttempt()) {
+      askReversal(action, preview, onChanged);
+    }
+  });
+}
+
+function toggleDiff(application, version) {
+  if (currentAttempt()?.version === version && currentAttempt().diff) {
+    stepsState.attempt = null;
+    redraw();
+    return;
+  }
+  attemptAction('diff', version, async (attempt) => {
+    attempt.diff = await callApi('GET', apiPath`config/${application}/history/steps/${version}`);
+  });
+}
+
+function describeFailure(error) {
   if (error.status === 0) {
     return t('config.undo.unanswered');
   }
-  return html`<span lang="en">${breakable(error.message)}</span>`;
+  return explainRefusal(error) ?? html`<span lang="en">${breakable(error.message)}</span>`;
 }
 
 function renderChangedKey(application, change) {
@@ -213,30 +242,43 @@ function renderChangedKeys(application, { version, changes }) {
 function renderStep(application, step, onChanged) {
   const { version } = step;
   const attempt = currentAttempt()?.version === version ? currentAttempt() : null;
-  const undoButton = html`<button
-    class="quiet small"
-    aria-label=${t('config.undo.label', { version })}
-    @click=${() => previewUndo(application, version, onChanged)}
-  >
-    ${t('config.undo')}${attempt?.busy ? ' …' : nothing}
-  </button>`;
-  return html`<tr class=${attempt?.problem ? 'refused' : nothing}>
+  const renderButton = (action, onClick, expanded = nothing) =>
+    html`<button
+      class="quiet small"
+      aria-label=${t(`config.${action}.label`, { version })}
+      aria-expanded=${expanded}
+      @click=${onClick}
+    >
+      ${t('config.' + action)}${attempt?.busy && attempt.action === action ? ' …' : nothing}
+    </button>`;
+  const reversalButtons = ['rollback', 'undo'].map((action) =>
+    renderButton(action, () => previewReversal(action, application, version, onChanged)),
+  );
+  const hasResult = Boolean(attempt?.problem ?? attempt?.diff);
+  return html`<tr class=${hasResult ? 'open' : nothing}>
       <td class="short" data-label=${t('config.version')}><code>${version}</code></td>
       <td class="short" data-label=${t('config.at')}>${formatTime(step.at)}</td>
       <td data-label=${t('config.by')}>${renderWriter(step)}</td>
       <td class="changed" data-label=${t('config.properties')}>
         ${renderChangedKeys(application, step)}
       </td>
-      <td class="acts">${hasRole('operator') ? undoButton : nothing}</td>
+      <td class="acts">
+        <div>
+          ${renderButton('diff', () => toggleDiff(application, version), Boolean(attempt?.diff))}
+          ${hasRole('operator') ? reversalButtons : nothing}
+        </div>
+      </td>
     </tr>
-    ${attempt?.problem ? renderUndoProblem(attempt) : nothing}`;
+    ${hasResult ? renderResult(attempt) : nothing}`;
 }
 
-function renderUndoProblem({ problem }) {
+function renderResult({ action, problem, diff }) {
+  const renderProblem = () =>
+    html`<p class="note bad" role="alert">
+      <strong>${t(`config.${action}.refused`)}</strong> ${problem()}
+    </p>`;
   return html`<tr>
-    <td colspan="5" id="undo-problem">
-      <p class="note bad" role="alert"><strong>${t('config.undo.refused')}</strong> ${problem()}</p>
-    </td>
+    <td colspan="5" id="step-result">${diff ? renderStepDiff(diff) : renderProblem()}</td>
   </tr>`;
 }
 

@@ -19,6 +19,9 @@ const PROBLEMS = ['REFUSED', 'RESTART', 'OVERRIDDEN', 'UNREAD'];
 /** The number of characters of a value that a closed row shows at most. */
 const PREVIEW_LENGTH = 200;
 
+/** The number of characters that a closed row shows before a late match of the filter. */
+const MATCH_MARGIN = 40;
+
 /** The filter and the open rows. They last until the user selects another application. */
 let viewState = null;
 
@@ -86,14 +89,26 @@ function renderFilters(all, found) {
   </div>`;
 }
 
+/** Returns where the preview begins, so that it shows the first word of the filter in the value. */
+function previewStart(value) {
+  const text = value.toLowerCase();
+  const words = viewState.words.toLowerCase().split(/\s+/).filter(Boolean);
+  const match = words.map((word) => text.indexOf(word)).find((index) => index >= 0) ?? 0;
+  const lineStart = value.lastIndexOf('\n', match) + 1;
+  const start = match - lineStart > 2 * MATCH_MARGIN ? match - MATCH_MARGIN : lineStart;
+  // Do not split a surrogate pair.
+  return value.codePointAt(start - 1) > 0xffff ? start - 1 : start;
+}
+
 function renderValue(value, isOpen) {
-  const start = breakable(value.slice(0, PREVIEW_LENGTH));
   if (isOpen) {
+    const start = breakable(value.slice(0, PREVIEW_LENGTH));
     return html`<code class="expanded" tabindex="0">${start}${value.slice(PREVIEW_LENGTH)}</code>`;
   }
-  return html`<code class="preview"
-    >${start}${value.length > PREVIEW_LENGTH ? '…' : nothing}</code
-  >`;
+  const from = previewStart(value);
+  const to = from + PREVIEW_LENGTH;
+  const text = (from > 0 ? '…' : '') + value.slice(from, to) + (to < value.length ? '…' : '');
+  return html`<code class="preview">${breakable(text)}</code>`;
 }
 
 function renderOperatorButton(label, key, style, action) {

@@ -112,6 +112,51 @@ class ConfigStepsIT {
 	}
 
 	@Test
+	void aRollbackThatDeletesMostValuesWarnsAndIsMarked() {
+		String good = write("fares", "start", set("limit", "10"));
+		write("fares", "release", set("limit", "20"), set("a", "1"), set("b", "1"));
+		write("fares", "hotfix", set("limit", "30"));
+		try (ConsolePage console = open("config/fares?tab=steps", OPERATOR)) {
+			console.button("Roll back to here: step " + good).click();
+			assertThat(console.dialog()).containsText("This deletes most values of fares: 2 of 3.");
+			assertThat(console.dialog().locator("button.danger")).hasText("Roll back the values");
+			assertThat(console.dialog().locator(".plus")).containsText("10");
+			assertThat(console.findings()).isEmpty();
+			console.dialog().getByLabel("Reason").fill("as yesterday");
+			console.agree("Roll back the values");
+			assertThat(console.row("as yesterday")).containsText("rollback to " + good);
+
+			console.button("Roll back to here: step " + good).click();
+			assertThat(console.text("The application has these values already.")).isVisible();
+			console.row("as yesterday").getByText("Undo").click();
+			assertThat(console.dialog()).containsText("This step is itself a rollback.");
+		}
+	}
+
+	@Test
+	void aRefusalIsExplainedInChinese() {
+		String first = write("tolls", "start", set("rate", "1"));
+		write("tolls", "raise", set("rate", "2"));
+		try (ConsolePage console = open("config/tolls?tab=steps", OPERATOR)) {
+			assertThat(console.row("raise")).isVisible();
+			console.page().getByText("中文").click();
+			console.button("撤销变更 " + first).click();
+			assertThat(console.row("未撤销任何内容。")).containsText("被再次写入或从备份恢复：tolls 的 rate。");
+		}
+	}
+
+	@Test
+	void aMatchAtTheEndOfALongValueIsShown() {
+		write("ledger", "start", set("url", "option=1&".repeat(60) + "host=db-77"));
+		try (ConsolePage console = open("config/ledger", VIEWER)) {
+			search(console).fill("db-77");
+			assertThat(console.row("ledger").locator("mark")).hasText("db-77");
+			link(console, "ledger").click();
+			assertThat(console.main().locator(".values .preview")).containsText("host=db-77");
+		}
+	}
+
+	@Test
 	void aRefusalNamesItsCauseBeforeAndAfterThePreview() {
 		String first = write("billing", "start", set("rate", "1"));
 		String second = write("billing", "raise", set("rate", "2"));
@@ -132,13 +177,16 @@ class ConfigStepsIT {
 	}
 
 	@Test
-	void aViewerPagesThroughTheStepsAndCannotUndo() {
+	void aViewerPagesThroughTheStepsAndSeesOnlyTheirDifferences() {
 		IntStream.rangeClosed(1, 26).forEach((n) -> write("maps", "level " + n + ".", set("zoom-" + n, "on")));
 		try (ConsolePage console = open("config/maps?tab=steps", VIEWER)) {
 			assertThat(console.text("The latest 25 of 26 steps")).isVisible();
 			console.button("Show older steps").click();
 			assertThat(console.row("level 1.")).isVisible();
-			assertThat(console.main().getByRole(AriaRole.BUTTON)).hasCount(0);
+			assertThat(console.row("level 1.").getByRole(AriaRole.BUTTON)).hasText("Difference");
+			console.row("level 1.").getByRole(AriaRole.BUTTON).click();
+			assertThat(console.main().locator(".plus")).containsText("on");
+			assertThat(console.findings()).isEmpty();
 		}
 	}
 

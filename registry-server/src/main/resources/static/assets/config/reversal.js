@@ -1,0 +1,133 @@
+// The dialogs of an undo and a rollback, the explanation of a refusal, and the difference of a step.
+
+import { html, nothing } from '../lib.js';
+import { t, formatTime } from '../i18n.js';
+import { ApiError, callApi, apiPath } from '../api.js';
+import { openDialog, renderReasonField } from '../dialog.js';
+import { renderDiffLines } from '../shared/diff.js';
+import { byKey, renderStepKey, writerName } from './changes.js';
+
+/** The problems that have a translation, besides those with a cause. */
+const PROBLEMS = ['no-such-step', 'config-changed', 'deletes-most-values', 'too-large-for-zookeeper'];
+
+/** Returns the text that marks an undo or a rollback. */
+export const describeReversal = ({ kind, step }) => t('config.mark.' + kind, { step });
+
+/** Returns the reason that the author gave, or null. The server fills in a missing one. */
+export function givenReason({ reason, reversal }) {
+  const isDefault = reversal && /^(Undo of|Rollback to) step \d+$/.test(reason);
+  return isDefault ? null : reason;
+}
+
+/**
+ * Explains a refused undo or rollback in the page's language. Returns null for other errors, of
+ * which there is only the server's English text.
+ */
+export function explainRefusal({ problem = {} }) {
+  const { cause, properties, total, oldestVersion, type = '' } = problem;
+  const name = type.split(':').at(-1);
+  let text;
+  if (cause) {
+    const names = properties
+      .map(({ application, key }) => t('config.refusal.property', { application, key }))
+      .join(t('config.refusal.comma'));
+    const more = total - properties.length;
+    text = t('config.refusal.' + cause, {
+      properties: more > 0 ? t('config.refusal.more', { names, more }) : names,
+    });
+  } else if (PROBLEMS.includes(name)) {
+    text = t('config.refusal.' + name);
+  } else {
+    return null;
+  }
+  return oldestVersion ? t('config.refusal.oldest', { text, version: oldestVersion }) : text;
+}
+
+function renderChange(change) {
+  const unknown = html`<small>${t('config.diff.unknown')}</small>`;
+  const hasLines = change.before != null || change.value != null;
+  return html`<li>
+    <div>${renderStepKey(change)} ${change.beforeKnown === false ? unknown : nothing}</div>
+    <div class="diff code">
+      ${hasLines ? renderDiffLines(change.before, change.value) : t('config.gone')}
+    </div>
+  </li>`;
+}
+
+/** Renders what a step has changed. */
+export function renderStepDiff({ changes, complete }) {
+  return html`${complete ? nothing : html`<p class="note warn">${t('config.diff.partial')}</p>`}
+    <div class="undo" role="group" aria-label=${t('diff.label')} tabindex="0">
+      <ul>
+        ${changes.toSorted(byKey).map(renderChange)}
+      </ul>
+    </div>`;
+}
+
+function effectOf({ before, value }) {
+  if (value == null) {
+    return 'deleted';
+  }
+  return before == null ? 'restored' : 'changed';
+}
+
+function renderPreview(changes) {
+  const byEffect = Map.groupBy(changes.toSorted(byKey), effectOf);
+  const count = (effect) => byEffect.get(effect).length;
+  // Small groups come first, so that hundreds of changed values do not hide one deletion.
+  const effects = [...byEffect.keys()].sort((a, b) => count(a) - count(b));
+  const describe = (effect) => t('config.undo.' + effect, { count: count(effect) });
+  const renderGroup = (effect) =>
+    html`<section>
+      <h3>${describe(effect)}</h3>
+      <ul>
+        ${byEffect.get(effect).map(renderChange)}
+      </ul>
+    </section>`;
+  // The later headings of a long list are out of sight.
+  const summary = html`<p><strong>${effects.map(describe).join(' · ')}</strong></p>`;
+  return html`${effects.length > 1 ? summary : nothing}
+    <div class="undo" role="group" aria-label=${t('diff.label')} tabindex="0">
+      ${effects.map(renderGroup)}
+    </div>`;
+}
+
+function renderWarnings(action, { application, step, changes, stored, deletesMost }) {
+  const deleted = changes.filter((change) => effectOf(change) === 'deleted').length;
+  const most = html`<p class="note bad">
+    <strong>${t('config.undo.most', { deleted, stored, application })}</strong>
+  </p>`;
+  const again = () => html`<p class="note warn">${t('config.undo.again.' + step.reversal.kind)}</p>`;
+  return html`${deletesMost ? most : nothing}${action === 'undo' && step.reversal ? again() : nothing}`;
+}
+
+/**
+ * Shows the server's preview, and writes the changes after confirmation.
+ * @param action 'undo' or 'rollback'
+ */
+export function askReversal(action, preview, onChanged) {
+  const { application, step, changes, deletesMost } = preview;
+  const { version } = step;
+  openDialog({
+    title: t(`config.${action}.title`, { application, version }),
+    text: t(`config.${action}.text`),
+    confirm: t(`config.${action}.confirm`),
+    danger: deletesMost,
+    content: html`<p class="soft">
+        ${formatTime(step.at)} · ${writerName(step)} · ${givenReason(step) ?? t('author.noreason')}
+      </p>
+      ${renderWarnings(action, preview)}${renderPreview(changes)}${renderReasonField(true)}`,
+    action: async ({ reason }) => {
+      // Only a user who has seen the warning lets a rollback delete most values.
+      const body = { version, reason, ...(action === 'rollback' && { force: deletesMost }) };
+      try {
+        await callApi('POST', apiPath`config/${application}/history/${action}`, { body });
+      } catch (error) {
+        const detail = explainRefusal(error);
+        const title = t(`config.${action}.refused`);
+        throw detail ? new ApiError(error.status, { title, detail }) : error;
+      }
+      onChanged();
+    },
+  });
+}
