@@ -94,7 +94,7 @@ function previewStart(value) {
   const text = value.toLowerCase();
   const words = viewState.words.toLowerCase().split(/\s+/).filter(Boolean);
   const match = words.map((word) => text.indexOf(word)).find((index) => index >= 0) ?? 0;
-  const lineStart = value.lastIndexOf('\n', match) + 1;
+  const lineStart = value.slice(0, match).lastIndexOf('\n') + 1;
   const start = match - lineStart > 2 * MATCH_MARGIN ? match - MATCH_MARGIN : lineStart;
   // Do not split a surrogate pair.
   return value.codePointAt(start - 1) > 0xffff ? start - 1 : start;
