@@ -26,7 +26,7 @@ const TONE = {
 let loaded = false;
 let rowLimit = PAGE_SIZE;
 let timer = null;
-/** The revisions of the steps whose entries are shown. */
+/** The steps whose entries are shown. */
 const openSteps = new Set();
 
 async function reload() {
@@ -116,34 +116,46 @@ function renderRow(record) {
   </tr>`;
 }
 
-function renderStep({ revision, subject, entries, stepMayBeCut }) {
+function renderStep(step, summary, renderEntry) {
   const onToggle = ({ target }) => {
     if (target.open) {
-      openSteps.add(revision);
+      openSteps.add(step.step);
     } else {
-      openSteps.delete(revision);
+      openSteps.delete(step.step);
     }
     redraw();
   };
-  const otherSubject = (entry) => (entry.subject === subject ? '' : entry.subject);
+  const isOpen = openSteps.has(step.step);
+  return html`<details class="audit-step" ?open=${isOpen} @toggle=${onToggle}>
+    <summary>${summary}</summary>
+    <ul>
+      ${isOpen ? step.entries.map(renderEntry) : nothing}
+    </ul>
+  </details>`;
+}
+
+function renderConfigurationStep(step) {
+  const otherSubject = (entry) => (entry.subject === step.subject ? '' : entry.subject);
   const renderEntry = (entry) =>
     html`<li>
       <a href=${entry.href}>${entry.detail}</a>
       <small>${t('audit.did.' + entry.what)} ${otherSubject(entry)}</small>
     </li>`;
-  const summaryKey = stepMayBeCut ? 'audit.step.cut' : 'audit.step';
-  const isOpen = openSteps.has(revision);
-  return html`<details class="audit-step" ?open=${isOpen} @toggle=${onToggle}>
-    <summary>${t(summaryKey, { count: entries.length })}</summary>
-    <ul>
-      ${isOpen ? entries.map(renderEntry) : nothing}
-    </ul>
-  </details>`;
+  const summaryKey = step.stepMayBeCut ? 'audit.step.cut' : 'audit.step';
+  return renderStep(step, t(summaryKey, { count: step.entries.length }), renderEntry);
+}
+
+function renderHostChange(step) {
+  const { detail, entries } = step;
+  const mayBeCut = entries.some(({ stepMayBeCut }) => stepMayBeCut);
+  const values = { status: t('status.' + detail), count: entries.length };
+  const renderEntry = ({ href, subject }) => html`<li><a href=${href}>${subject}</a></li>`;
+  return renderStep(step, t(mayBeCut ? 'audit.host.cut' : 'audit.host', values), renderEntry);
 }
 
 function describeDetail(record) {
   if (record.entries) {
-    return renderStep(record);
+    return record.area === 'HOST' ? renderHostChange(record) : renderConfigurationStep(record);
   }
   if (record.area === 'INSTANCE' && record.detail) {
     return t('status.' + record.detail);

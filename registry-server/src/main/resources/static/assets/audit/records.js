@@ -4,6 +4,7 @@
 import { callApi } from '../api.js';
 import { displayLockName } from '../model.js';
 import { link } from '../router.js';
+import { normalizeHost } from '../services/search.js';
 
 const MAX_LOCK_RECORDS = 2_000;
 /** The server keeps this many of the latest changes. Of an older step, it keeps only ten. */
@@ -123,6 +124,8 @@ function fromChange(change) {
   }
   return {
     revision,
+    step: area === 'CONFIGURATION' ? revision : change.hostChange && 'host ' + change.hostChange,
+    host: endpoint && normalizeHost(endpoint.replace(/:\d+$/, '')),
     at: Date.parse(at),
     what: action,
     area,
@@ -141,19 +144,37 @@ export function allRecords() {
 }
 
 /**
- * Replaces the records of each large step of configuration with one record, which has them in the
- * field entries.
+ * Replaces the records of each change of a host, and of each large step of configuration, with one
+ * record, which has them in the field entries.
  */
 export function foldSteps(found) {
-  const isConfiguration = ({ area }) => area === 'CONFIGURATION';
-  const steps = Map.groupBy(found.filter(isConfiguration), ({ revision }) => revision);
+  const steps = Map.groupBy(found, ({ step }) => step);
   return found.flatMap((record) => {
-    const entries = isConfiguration(record) ? steps.get(record.revision) : [record];
-    if (entries.length <= MAX_UNFOLDED_RECORDS) {
+    if (!record.step) {
       return [record];
     }
-    return record === entries[0] ? [fromStep(entries)] : [];
+    const entries = steps.get(record.step);
+    const isOfHost = record.area === 'INSTANCE';
+    if (!isOfHost && entries.length <= MAX_UNFOLDED_RECORDS) {
+      return [record];
+    }
+    if (record !== entries[0]) {
+      return [];
+    }
+    return [isOfHost ? fromHostChange(entries) : fromStep(entries)];
   });
+}
+
+/** Clients of Eureka may have registered the name of the host, and others its IP address. */
+function fromHostChange(entries) {
+  const hosts = [...new Set(entries.map(({ host }) => host))].sort();
+  return {
+    ...entries[0],
+    area: 'HOST',
+    subject: hosts.join(', '),
+    href: link('hosts', [hosts[0]]),
+    entries: entries.toSorted((a, b) => a.subject.localeCompare(b.subject)),
+  };
 }
 
 function fromStep(entries) {

@@ -7,6 +7,7 @@ import { redraw } from '../store.js';
 import { openDialog, renderReasonField } from '../dialog.js';
 import { endpointOf, toEndpoint } from '../model.js';
 import { callsTo, describeCallers } from '../calls/reports.js';
+import { renderAuthor } from '../shared/author.js';
 import { renderStatusPill } from './instances.js';
 
 addMessages({
@@ -14,17 +15,22 @@ addMessages({
     'host.drain.do': 'Drain host',
     'host.drain.title': 'Drain the host {host}?',
     'host.drain.text': 'Load balancers send its instances no new requests. The instances finish ' +
-      'their open requests, and stay registered. An instance that starts later is not drained.',
+      'their open requests, and stay registered. A new instance is not drained, but one that has ' +
+      'registered over HTTP can stay drained across a restart. So after the work, choose “Send ' +
+      'requests to host again”.',
     'host.drain.changed': 'Will be drained: {count}',
     'host.out.do': 'Take host out of service',
     'host.out.title': 'Take the host {host} out of service?',
     'host.out.text': 'Load balancers send its instances no new requests, until an operator ' +
-      'chooses “Send requests again”. An instance that starts later gets requests.',
+      'chooses “Send requests again”. A new instance gets requests.',
     'host.out.changed': 'Will be taken out of service: {count}',
     'host.up.do': 'Send requests to host again',
     'host.up.title': 'Send requests to the host {host} again?',
     'host.up.text': 'Load balancers send requests again to the instances that an operator has ' +
-      'drained.',
+      'drained. Absent instances get requests when they return.',
+    'host.up.several': 'These instances were taken out for different reasons. All of them would ' +
+      'get requests again:',
+    'host.absent': 'absent',
     'host.up.changed': 'Will get requests again: {count}',
     'host.up.also': 'Include the instances that are out of service',
     'host.checking': 'Checking what would change …',
@@ -45,16 +51,19 @@ addMessages({
     'host.drain.do': '排空主机',
     'host.drain.title': '排空主机 {host}？',
     'host.drain.text': '负载均衡不再向该主机上的实例发送新请求，处理中的请求会正常完成，' +
-      '实例仍保持注册。之后启动的实例不会被排空。',
+      '实例仍保持注册。新实例不会被排空，但通过 HTTP 注册的实例重启后可能仍处于排空状态。' +
+      '因此维护结束后，请选择“恢复主机流量”。',
     'host.drain.changed': '将排空 {count} 个实例',
     'host.out.do': '摘除主机流量',
     'host.out.title': '摘除主机 {host} 的流量？',
     'host.out.text': '负载均衡不再向该主机上的实例发送新请求，直到有人恢复流量。' +
-      '之后启动的实例会正常接收请求。',
+      '新实例会正常接收请求。',
     'host.out.changed': '将摘除 {count} 个实例的流量',
     'host.up.do': '恢复主机流量',
     'host.up.title': '恢复主机 {host} 的流量？',
-    'host.up.text': '负载均衡会重新向被操作员排空的实例发送请求。',
+    'host.up.text': '负载均衡会重新向被操作员排空的实例发送请求。已离线的实例重新上线后也会接收请求。',
+    'host.up.several': '这些实例因不同的原因被排空或摘除，它们都将恢复流量：',
+    'host.absent': '已离线',
     'host.up.changed': '将恢复 {count} 个实例的流量',
     'host.up.also': '同时恢复已摘除的实例',
     'host.checking': '正在检查将发生的变更…',
@@ -73,6 +82,7 @@ addMessages({
 
 /** Drains of hosts take turns in the server, so a request may wait for others. */
 const TIMEOUT_MS = 90_000;
+const MAX_NAMED_INSTANCES = 3;
 
 /**
  * Shows what a change of a host would do, asks for confirmation, and then makes the change.
@@ -88,15 +98,19 @@ export function askHostChange(host, key) {
     danger: key !== 'up',
     wait: TIMEOUT_MS,
     content: () => renderContent(change),
-    canConfirm: () => change.result?.instances.some(needsChange) ?? false,
+    canConfirm: () => change.result !== null && linesOf(change.result).some(needsChange),
     action: ({ reason, force }) => apply(change, reason, force !== undefined),
   });
 }
 
 const needsChange = ({ outcome }) => outcome !== 'UNCHANGED';
 
+function linesOf({ instances, absent = [] }) {
+  return [...instances, ...absent.map((line) => ({ ...line, isAbsent: true }))];
+}
+
 function withOutcome(result, outcome) {
-  return result.instances.filter((each) => each.outcome === outcome);
+  return linesOf(result).filter((each) => each.outcome === outcome);
 }
 
 function send({ host, key, outOfService }, { force, ...fields }) {
@@ -185,8 +199,8 @@ function renderResult(change) {
     return html`${renderLastInstances(result)}${renderGroup('host.failures', result, 'FAILED')}`;
   }
   const nothingNote = html`<p class="note">${t('host.nothing')}</p>`;
-  return html`${renderLastInstances(result)}
-  ${result.instances.some(needsChange) ? nothing : nothingNote}
+  return html`${renderLastInstances(result)} ${renderDifferentReasons(result)}
+  ${linesOf(result).some(needsChange) ? nothing : nothingNote}
   ${renderGroup('host.unchangeable', result, 'FAILED')}
   ${renderGroup(`host.${key}.changed`, result, 'CHANGED')}
   ${renderGroup('host.unchanged', result, 'UNCHANGED')}`;
@@ -215,16 +229,47 @@ function renderLastInstances({ lastOf }) {
   </div>`;
 }
 
+/** Warns if a host's instances were not all taken out together. The rarest reason comes first. */
+function renderDifferentReasons(result) {
+  const lines = withOutcome(result, 'CHANGED').filter(({ removedSetting }) => removedSetting);
+  const groups = Map.groupBy(lines, ({ removedSetting: { by, reason } }) => by + '\n' + reason);
+  if (groups.size < 2) {
+    return nothing;
+  }
+  const renderReason = (group) => {
+    const names = group.map(({ instance }) => instance.name).join(t('list.and'));
+    const count = group.length;
+    return html`<li>
+      <strong>${count > MAX_NAMED_INSTANCES ? t('host.count', { count }) : names}</strong>
+      ${renderAuthor(group[0].removedSetting)}
+    </li>`;
+  };
+  return html`<div class="note warn different-reasons">
+    ${t('host.up.several')}
+    <ul>
+      ${[...groups.values()].sort((a, b) => a.length - b.length).map(renderReason)}
+    </ul>
+  </div>`;
+}
+
+function renderStatus({ instance, isAbsent }) {
+  if (isAbsent) {
+    return html`<span class="pill">${t('host.absent')} · ${t('status.' + instance.status)}</span>`;
+  }
+  return instance.status === 'UP' ? nothing : renderStatusPill(toEndpoint(instance));
+}
+
 function renderGroup(headingKey, result, outcome) {
   const entries = withOutcome(result, outcome);
   if (entries.length === 0) {
     return nothing;
   }
   const heading = t(headingKey, { count: entries.length });
-  const renderEntry = ({ instance, problem }) =>
+  const renderEntry = ({ instance, problem, isAbsent }) =>
     html`<li>
       <strong>${instance.name}</strong> <code>${endpointOf(instance)}</code>
-      ${instance.status === 'UP' ? nothing : renderStatusPill(toEndpoint(instance))}
+      ${instance.statusSetting && result.dryRun ? renderAuthor(instance.statusSetting) : nothing}
+      ${renderStatus({ instance, isAbsent })}
       ${problem ? html`<small>${problem}</small>` : nothing}
     </li>`;
   return html`<h3>${heading}</h3>

@@ -28,6 +28,15 @@ export function hostOf({ address, registeredBy }) {
   return address && registeredBy !== 'import' ? normalizeHost(address) : null;
 }
 
+/** Returns the hosts that find an instance. A client of Eureka can have a name and an address. */
+function hostsOf(instance) {
+  const host = hostOf(instance);
+  if (!host) {
+    return [];
+  }
+  return instance.ipAddress ? [...new Set([host, normalizeHost(instance.ipAddress)])] : [host];
+}
+
 /** Returns the metadata of an instance as an array of 'key=value'. */
 export function metadataOf(instance) {
   return Object.entries(instance?.metadata ?? {}).map(([key, value]) => key + '=' + value);
@@ -74,6 +83,9 @@ export function sortByAddress(endpoints) {
   });
 }
 
+/** Sorts objects by the numbers in their field host. */
+export const sortByHost = (items) => sortBy(items, ({ host }) => sortKeyOf(host));
+
 /** A blank sorts before all characters of an address, so the instances of a host stay together. */
 const addressKeyOf = (place) => sortKeyOf(place.replace(/:(?=\d+$)/, ' '));
 
@@ -83,11 +95,12 @@ function textsOf(instance) {
   let texts = textsByInstance.get(instance);
   if (!texts) {
     const place = endpointOf(instance);
+    const places = instance.ipAddress ? [place, instance.ipAddress + ':' + instance.port] : [place];
     texts = {
-      host: hostOf(instance),
+      hosts: hostsOf(instance),
       id: instance.id.toLowerCase(),
       service: instance.name.toLowerCase(),
-      details: [place, ...metadataOf(instance)].join('\n').toLowerCase(),
+      details: [...places, ...metadataOf(instance)].join('\n').toLowerCase(),
       order: [addressKeyOf(place), instance.id].join(' '),
     };
     textsByInstance.set(instance, texts);
@@ -126,7 +139,7 @@ function allInstances() {
 /** Returns the instances on a host, sorted by service and port. */
 export function instancesOnHost(address) {
   const host = normalizeHost(address);
-  const found = allInstances().filter((instance) => textsOf(instance).host === host);
+  const found = allInstances().filter((instance) => textsOf(instance).hosts.includes(host));
   return sortBy(found, (instance) => instance.name + ' ' + orderOf(instance));
 }
 
@@ -142,9 +155,10 @@ export function searchInstances(text, maxHosts, maxInstances) {
   let matches = [];
   for (const instance of allInstances()) {
     const texts = textsOf(instance);
-    const { host, order } = texts;
-    if (wantedHost && host?.includes(wantedHost)) {
-      hosts.set(host, { host, order, count: (hosts.get(host)?.count ?? 0) + 1 });
+    for (const host of texts.hosts) {
+      if (wantedHost && host.includes(wantedHost)) {
+        hosts.set(host, { host, order: texts.order, count: (hosts.get(host)?.count ?? 0) + 1 });
+      }
     }
     if (matchesSearch(texts, words)) {
       matches.push(instance);

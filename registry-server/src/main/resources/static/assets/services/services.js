@@ -215,7 +215,10 @@ function renderServiceList(searchText) {
   const text = searchText.trim().toLowerCase();
   const services = serviceRows(text);
   const content = text ? renderSearchResults(services, text) : renderAll(services);
-  return html`<h1>${t('view.services')}</h1>
+  return html`<div class="title host-title">
+      <h1>${t('view.services')}</h1>
+      <a href=${link('hosts')}>${t('host.all')} →</a>
+    </div>
     <div class="card">
       <label class="find wide">
         ${t('services.search')}

@@ -14,6 +14,8 @@ addMessages({
     'activity.together': '{count} times',
     'activity.places': '{count} instances',
     'activity.services': '{count} services',
+    'activity.host': 'Host {host}',
+    'activity.hosts': '{count} hosts',
     'activity.by': 'by {by}',
     'activity.other': 'by a program other than Roster',
     'activity.member': 'member {id}',
@@ -41,6 +43,8 @@ addMessages({
     'activity.together': '{count} 次',
     'activity.places': '{count} 个实例',
     'activity.services': '{count} 个服务',
+    'activity.host': '主机 {host}',
+    'activity.hosts': '{count} 台主机',
     'activity.by': '操作员：{by}',
     'activity.other': '由 Roster 以外的程序写入',
     'activity.member': '成员 {id}',
@@ -202,20 +206,36 @@ function describeDetails({
   return parts.join(' · ');
 }
 
-function renderGroupRow({ change, cause, at, together }) {
-  const links = together
-    .slice(0, MAX_NAMED_SERVICES)
-    .map(({ subject }) => html`<a href=${link('services', subject)}>${subject[0]}</a> `);
+function renderGroupRow(entry) {
+  const { change, cause, at } = entry;
   return html`<li>
     <time datetime=${new Date(at).toISOString()} title=${formatTime(at)}>${formatTime(at)}</time>
     <span class="pill ${toneOf({ change, cause })}">${t('change.' + change)}</span>
-    <span class="what"
-      >${t('activity.services', { count: together.length })}
-      <small
-        >${links}${renderMoreLink(together)} · ${t('cause.' + change + '.' + cause)}</small
-      ></span
-    >
+    <span class="what">${change === 'UPDATED' ? renderHosts(entry) : renderServices(entry)}</span>
   </li>`;
+}
+
+function renderServices({ change, cause, together }) {
+  const links = together
+    .slice(0, MAX_NAMED_SERVICES)
+    .map(({ subject }) => html`<a href=${link('services', subject)}>${subject[0]}</a> `);
+  return html`${t('activity.services', { count: together.length })}
+    <small>${links}${renderMoreLink(together)} · ${t('cause.' + change + '.' + cause)}</small>`;
+}
+
+/** Renders the hosts on which an operator has changed many services for one reason. */
+function renderHosts({ kind, change, cause, principal, reason, together }) {
+  const places = together.flatMap((entry) => Object.keys(entry.places));
+  const hosts = [...new Set(places.map((place) => place.replace(/:\d+$/, '')))];
+  const subject =
+    hosts.length === 1
+      ? html`<a href=${link('hosts', hosts)}>${t('activity.host', { host: hosts[0] })}</a>`
+      : html`<a href=${link('audit', [], { area: 'INSTANCE', q: reason ?? principal })}
+          >${t('activity.hosts', { count: hosts.length })}</a
+        >`;
+  const services = t('activity.services', { count: together.length });
+  const details = describeDetails({ kind, change, cause, principal, reason });
+  return html`${subject} <small>${services} · ${details}</small>`;
 }
 
 function renderMoreLink(together) {
@@ -256,7 +276,7 @@ function renderValueChange(kind, before, value) {
 /**
  * Merges related entries. The outage of a member or of the quorum absorbs its recovery (field
  * back). Normal starts or stops of many services, as in a deployment, become one entry (field
- * together).
+ * together). So do an operator's equal changes of many services, as in the drain of a host.
  */
 export function groupActivity(all) {
   const recoveries = new Set(all.filter(({ change }) => change.endsWith('AWAY')).map(findRecovery));
@@ -265,11 +285,13 @@ export function groupActivity(all) {
     .map((entry) =>
       entry.change.endsWith('AWAY') ? { ...entry, back: findRecovery(entry) } : entry,
     );
-  const routine = Map.groupBy(
-    entries.filter(isRoutine),
-    ({ change, at }) => change + Math.floor(at / TEN_MINUTES),
+  const periodOf = ({ at }) => Math.floor(at / TEN_MINUTES);
+  const routine = Map.groupBy(entries.filter(isRoutine), (entry) => entry.change + periodOf(entry));
+  const byOperators = Map.groupBy(entries.filter(isByOperator), (entry) =>
+    [entry.cause, entry.principal, entry.reason, periodOf(entry)].join('\n'),
   );
-  const groups = [...routine.values()].filter((group) => group.length >= MIN_GROUP_SIZE);
+  const similar = [...routine.values(), ...byOperators.values()];
+  const groups = similar.filter((group) => group.length >= MIN_GROUP_SIZE);
   const groupsByFirst = new Map(groups.map((group) => [group[0], group]));
   const absorbed = new Set(groups.flatMap((group) => group.slice(1)));
   return entries
@@ -280,6 +302,10 @@ export function groupActivity(all) {
       }
       return entry;
     });
+}
+
+function isByOperator({ kind, change, principal }) {
+  return kind === 'services' && change === 'UPDATED' && Boolean(principal);
 }
 
 /** Returns whether an entry reports instances that each started or stopped normally, once. */

@@ -3,6 +3,7 @@ package io.roster.acceptance.console;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 
 import com.microsoft.playwright.Locator;
@@ -13,6 +14,7 @@ import com.microsoft.playwright.options.ColorScheme;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -261,6 +263,64 @@ class ManyInstancesIT {
 	}
 
 	@Test
+	void aDrainedHostIsListedAndIsOneRowOfTheAuditTrail() {
+		String host = "127.2.5.1";
+		for (String service : List.of("ferries", "trains", "trams", "buses")) {
+			register(service, host, 8000, "");
+		}
+		drain(host, "new firmware");
+		try (ConsolePage console = open("services")) {
+			console.main().getByText("Hosts →").click();
+			assertThat(console.row(host)).containsText("0 of 4 up");
+			assertThat(console.row(host)).containsText("new firmware");
+			assertThat(console.findings()).isEmpty();
+			console.show("audit");
+			assertThat(console.row("new firmware")).hasCount(1);
+			assertThat(console.row("new firmware")).containsText("4 instances");
+			console.go("overview?q=" + host);
+			assertThat(console.main().locator("ol.events li", new Locator.LocatorOptions().setHasText("new firmware")))
+				.containsText("Host " + host + " 4 services");
+		}
+		finally {
+			// The overview merges the findings of many drained hosts.
+			Http.post(server.uri("/api/v1/hosts/" + host + "/undrain"), "{}");
+		}
+	}
+
+	@Test
+	void aClientOfEurekaIsFoundByItsIpAddress() {
+		try (ConsolePage console = open("services?q=127.2.6.1")) {
+			Http.post(server.uri("/eureka/apps/named"),
+					"{\"instance\":{\"hostName\":\"vm-6.invalid\",\"ipAddr\":\"127.2.6.1\",\"port\":81}}");
+			assertThat(console.row("vm-6.invalid")).containsText("named");
+			console.show("hosts/127.2.6.1");
+			assertThat(console.row("named")).hasCount(1);
+		}
+	}
+
+	@Test
+	void thePageOfADeadHostShowsWhatRanThereAndClearsItsStatus() {
+		String host = "127.2.7.1";
+		for (String service : List.of("invoices", "receipts")) {
+			Http.post(server.uri("/api/v1/services/" + service + "/instances"),
+					"{\"address\":\"%s\",\"port\":8000,\"ttl\":\"10s\"}".formatted(host));
+			drain(host, "because of " + service);
+		}
+		Awaitility.await()
+			.atMost(Duration.ofMinutes(1))
+			.until(() -> Http.get(server.uri("/api/v1/hosts/" + host)).status() == 404);
+		try (ConsolePage console = open("hosts/" + host)) {
+			assertThat(console.main()).containsText("2 absent instances keep the status");
+			assertThat(console.findings()).isEmpty();
+			console.button("Send requests to host again").click();
+			assertThat(console.dialog().locator(".different-reasons")).containsText("because of invoices");
+			console.agree("Send requests to host again");
+			assertThat(console.main()).not().containsText("absent");
+			assertThat(console.row("receipts").locator("time")).isVisible();
+		}
+	}
+
+	@Test
 	void theNameOfALockHasItsSlashes() {
 		String name = "job/cart/daily";
 		DemoLocks locks = new DemoLocks(server.uri("/"));
@@ -324,6 +384,12 @@ class ManyInstancesIT {
 			.send(HttpRequest.newBuilder(server.uri("/api/v1/services/" + service + "/instances/" + id))
 				.header("Content-Type", "application/json")
 				.method("PATCH", BodyPublishers.ofString("{\"status\":\"OUT_OF_SERVICE\"}")));
+		assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+	}
+
+	private static void drain(String host, String reason) {
+		Http.Answer answer = Http.post(server.uri("/api/v1/hosts/" + host + "/drain"),
+				"{\"force\":true,\"reason\":\"%s\"}".formatted(reason));
 		assertThat(answer.status()).as(answer.body()).isEqualTo(200);
 	}
 

@@ -33,7 +33,8 @@ class ScriptErrorsIT {
 			new View("ensemble", ".member"), new View("ensemble/elections", "h1"),
 			new View("ensemble/simulator", ".verdict"), new View("ensemble/configuration", ":text('tickTime')"),
 			new View("tree", "[role=treeitem]"), new View("tree/servers", ":text('numChildren')"),
-			new View("audit", "tbody tr"), new View("hosts/127.0.0.1", "tr[data-instance]"));
+			new View("audit", "tbody tr"), new View("hosts", ".host-table"),
+			new View("hosts/127.0.0.1", "tr[data-instance]"));
 
 	private final List<String> errors = new ArrayList<>();
 

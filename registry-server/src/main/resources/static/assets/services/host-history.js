@@ -1,0 +1,112 @@
+// The instances that have left a host, and the status with which they would return.
+
+import { html, nothing } from '../lib.js';
+import { addMessages, formatTime, t } from '../i18n.js';
+import { link } from '../router.js';
+import { endpointOf } from '../model.js';
+import { toneOf } from '../shared/activity.js';
+import { renderAuthor } from '../shared/author.js';
+
+addMessages({
+  en: {
+    'host.left': 'No longer on this host',
+    'host.left.at': 'Left',
+    'host.left.cause': 'Cause',
+    'host.left.status': 'Returns as',
+    'host.left.absent': '{count} absent {count|instance keeps|instances keep} the status of an ' +
+      'operator, and would get no requests after a start. “Send requests to host again” clears it.',
+    'host.left.more': 'Instances that left earlier are not shown.',
+  },
+  zh: {
+    'host.left': '已离开此主机的实例',
+    'host.left.at': '下线时间',
+    'host.left.cause': '原因',
+    'host.left.status': '重新上线后的状态',
+    'host.left.absent': '{count} 个已离线的实例仍保留操作员设置的状态，启动后不会接收请求。' +
+      '“恢复主机流量”可清除该状态。',
+    'host.left.more': '更早下线的实例未显示。',
+  },
+});
+
+const keyOf = (service, instance) => service + ' ' + endpointOf(instance).toLowerCase();
+
+/**
+ * Returns one row for each service and address that has left and is not back, the latest first:
+ * {service, place, event, absent}. A row has a departure, an absent instance, or both.
+ */
+function departuresOf({ events, absent }, registered) {
+  const current = new Set(registered.map((instance) => keyOf(instance.name, instance)));
+  const rows = new Map();
+  for (const event of events) {
+    const key = keyOf(event.service, event);
+    if (event.change === 'LEFT' && !current.has(key) && !rows.has(key)) {
+      rows.set(key, { service: event.service, place: endpointOf(event), event });
+    }
+  }
+  for (const instance of absent) {
+    const key = keyOf(instance.name, instance);
+    const row = rows.get(key) ?? { service: instance.name, place: endpointOf(instance) };
+    rows.set(key, { ...row, absent: instance });
+  }
+  return [...rows.values()];
+}
+
+/**
+ * Renders what has left a host, or nothing.
+ * @param history the server's history of the host
+ * @param registered the instances that are on the host now
+ */
+export function renderDepartures(history, registered) {
+  const rows = departuresOf(history, registered);
+  if (rows.length === 0) {
+    return nothing;
+  }
+  const count = history.absent.length;
+  const columns = ['services.name', 'instance.address', 'host.left.at', 'host.left.cause'];
+  if (count > 0) {
+    columns.push('host.left.status');
+  }
+  return html`<section class="card" aria-labelledby="departures">
+    <h2 id="departures">${t('host.left')}</h2>
+    ${count > 0 ? html`<p class="note warn">${t('host.left.absent', { count })}</p>` : nothing}
+    <div class="scroll" tabindex="0" role="group" aria-labelledby="departures">
+      <table class="stack host-table">
+        <thead>
+          <tr>
+            ${columns.map((key) => html`<th scope="col">${t(key)}</th>`)}
+          </tr>
+        </thead>
+        <tbody>
+          ${rows.map((row) => renderRow(row, count > 0))}
+        </tbody>
+      </table>
+    </div>
+    ${history.more ? html`<p class="soft">${t('host.left.more')}</p>` : nothing}
+  </section>`;
+}
+
+function renderRow({ service, place, event, absent }, hasStatusColumn) {
+  return html`<tr>
+    <th scope="row"><a href=${link('services', [service])}>${service}</a></th>
+    <td data-label=${t('instance.address')}><code>${place}</code></td>
+    <td data-label=${t('host.left.at')}>${event ? renderTime(event) : '–'}</td>
+    <td data-label=${t('host.left.cause')}>${event ? renderCause(event) : '–'}</td>
+    ${hasStatusColumn ? renderStatusCell(absent) : nothing}
+  </tr>`;
+}
+
+const renderTime = ({ at }) => html`<time datetime=${at}>${formatTime(at)}</time>`;
+
+function renderCause(event) {
+  return html`<span class="pill ${toneOf(event)}">${t('cause.LEFT.' + event.cause)}</span>`;
+}
+
+function renderStatusCell(absent) {
+  if (!absent) {
+    return html`<td class="none" data-label=${t('host.left.status')}>–</td>`;
+  }
+  return html`<td data-label=${t('host.left.status')}>
+    <span class="pill warn">${t('status.' + absent.status)}</span>
+    ${absent.statusSetting ? renderAuthor(absent.statusSetting) : nothing}
+  </td>`;
+}
