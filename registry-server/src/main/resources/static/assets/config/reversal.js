@@ -24,14 +24,14 @@ export function givenReason({ reason, reversal }) {
  * which there is only the server's English text.
  */
 export function explainRefusal({ problem = {} }) {
-  const { cause, properties, total, oldestVersion, type = '' } = problem;
+  const { cause, keys, total, oldestVersion, type = '' } = problem;
   const name = type.split(':').at(-1);
   let text;
   if (cause) {
-    const names = properties
+    const names = keys
       .map(({ application, key }) => t('config.refusal.property', { application, key }))
       .join(t('config.refusal.comma'));
-    const more = total - properties.length;
+    const more = total - keys.length;
     text = t('config.refusal.' + cause, {
       properties: more > 0 ? t('config.refusal.more', { names, more }) : names,
     });

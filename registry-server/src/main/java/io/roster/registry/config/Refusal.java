@@ -26,7 +26,9 @@ record Refusal(Cause cause, List<PropertyKey> properties) {
 	ProblemException toException(Problem problem, String detail) {
 		return problem.exception(detail)
 			.with("cause", this.cause)
-			.with("properties", this.properties.stream().limit(MAX_NAMED_PROPERTIES).toList())
+			// Spring's clients cannot read a ProblemDetail with a list named
+			// "properties".
+			.with("keys", this.properties.stream().limit(MAX_NAMED_PROPERTIES).toList())
 			.with("total", this.properties.size());
 	}
 

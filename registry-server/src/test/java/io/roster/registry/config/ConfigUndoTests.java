@@ -191,7 +191,7 @@ class ConfigUndoTests extends AbstractServerTests {
 
 		JsonNode refusal = ApiClient.json(undo("marked", first));
 		assertThat(refusal.get("cause").asString()).isEqualTo("WRITTEN_AGAIN");
-		assertThat(refusal.at("/properties/0/key").asString()).isEqualTo("a");
+		assertThat(refusal.at("/keys/0/key").asString()).isEqualTo("a");
 	}
 
 	private void assertRefused(String application, String version, String cause) throws Exception {
