@@ -57,7 +57,7 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 		}
 		List<String> warnings = findWarnings(diff, step);
 		warnings.forEach((warning) -> terminal().printError("warning: " + warning));
-		if (!warnings.isEmpty() && this.version == null && terminal().isTerminal && !this.options.dryRun) {
+		if (!warnings.isEmpty() && this.version == null && terminal().isInteractive() && !this.options.dryRun) {
 			ask(step.getString("version"));
 		}
 		// Names the step of the preview, because another step may be the latest by now.

@@ -170,6 +170,14 @@ public final class Terminal {
 		return isWide ? 2 : 1;
 	}
 
+	/**
+	 * Returns whether a person reads the text and can answer. A script that was started
+	 * from a terminal may pass its own input on.
+	 */
+	public boolean isInteractive() {
+		return this.isTerminal && !this.isJson && !Boolean.getBoolean("roster.input-redirected");
+	}
+
 	public String green(String text) {
 		return applyStyle("32", text);
 	}

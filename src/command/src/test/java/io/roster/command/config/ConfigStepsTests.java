@@ -153,6 +153,20 @@ class ConfigStepsTests {
 	}
 
 	@Test
+	void aScriptThatWasStartedAtATerminalIsNotAsked() {
+		this.server.answer("GET /config/shop/history/undo", DELETES_MOST);
+		atTerminal("no", "config", "undo", "shop", "--json");
+		assertThat(this.server.calls()).contains(UNDO);
+		System.setProperty("roster.input-redirected", "true");
+		try {
+			assertThat(atTerminal("billing", "config", "undo", "shop").out()).contains("Written.");
+		}
+		finally {
+			System.clearProperty("roster.input-redirected");
+		}
+	}
+
+	@Test
 	void anOrdinaryUndoDoesNotAsk() {
 		assertThat(atTerminal("no", "config", "undo", "shop").out()).contains("Written.");
 	}
