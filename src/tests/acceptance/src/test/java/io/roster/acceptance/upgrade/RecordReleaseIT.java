@@ -96,6 +96,11 @@ class RecordReleaseIT {
 		if (call.startsWith("/api/v1/services/") && answer.path("instances") instanceof ArrayNode instances) {
 			instances.removeIf((instance) -> !instance.has("registeredAt"));
 		}
+		if (call.equals("/api/v1/config/application")) {
+			// Its counts include the reserves that are registered so far.
+			((ObjectNode) answer).remove("instances");
+			answer.path("properties").forEach((property) -> ((ObjectNode) property).remove("usage"));
+		}
 		for (JsonNode service : answer.path("services")) {
 			if (service.path("name").asString("").equals("rentals")) {
 				// Its counts include the new registration of its reserve.
