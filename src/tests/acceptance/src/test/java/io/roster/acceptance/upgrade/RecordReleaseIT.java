@@ -101,6 +101,10 @@ class RecordReleaseIT {
 			((ObjectNode) answer).remove("instances");
 			answer.path("properties").forEach((property) -> ((ObjectNode) property).remove("usage"));
 		}
+		if (answer.path("applications") instanceof ObjectNode ofEureka) {
+			// So does this count of the instances.
+			ofEureka.remove("apps__hashcode");
+		}
 		for (JsonNode service : answer.path("services")) {
 			if (service.path("name").asString("").equals("rentals")) {
 				// Its counts include the new registration of its reserve.
