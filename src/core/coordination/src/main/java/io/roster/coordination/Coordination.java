@@ -17,17 +17,13 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.roster.coordination.connection.ConnectionCheck;
 import io.roster.coordination.connection.ConnectionLog;
 import io.roster.coordination.connection.Elections;
-import io.roster.coordination.connection.LoginCheck;
 import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.framework.imps.CuratorFrameworkState;
 import org.apache.curator.framework.state.ConnectionState;
 import org.apache.curator.framework.state.ConnectionStateListener;
-import org.apache.curator.retry.BoundedExponentialBackoffRetry;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
@@ -68,18 +64,13 @@ public final class Coordination implements AutoCloseable {
 
 	private final Set<SubtreeMirror> mirrors = ConcurrentHashMap.newKeySet();
 
-	private final ConnectionLog log;
-
-	private final Chroot chroot;
-
-	private final ConnectionCheck connectionCheck;
-
-	private final LoginCheck loginCheck = new LoginCheck();
+	private final ClientConnection connection;
 
 	private final Elections elections = new Elections();
 
 	private final Heartbeat heartbeat = new Heartbeat();
 
+	/** The number of calls of {@link Mirror#announceOwnNodes()}. */
 	private final AtomicLong announcements = new AtomicLong();
 
 	private final ConnectionStateListener connectionListener = this::connectionChanged;
@@ -95,10 +86,7 @@ public final class Coordination implements AutoCloseable {
 		this.ownsClient = ownsClient;
 		this.clientIsShared = !ownsClient;
 		this.options = options;
-		this.log = new ConnectionLog(options.ticker(), () -> client.getZookeeperClient().getCurrentConnectionString());
-		this.chroot = new Chroot(this);
-		this.connectionCheck = new ConnectionCheck(options.ticker(),
-				() -> ConnectionProblem.find(client.getZookeeperClient().getCurrentConnectionString(), options.tls()));
+		this.connection = new ClientConnection(client, options);
 		this.thread = new ScheduledThreadPoolExecutor(1, new DaemonThreads("roster-coordination"));
 	}
 
@@ -149,50 +137,17 @@ public final class Coordination implements AutoCloseable {
 	 * @return the connection. Closing it closes its mirrors and the client
 	 */
 	public static Coordination connect(String connectString, Duration sessionTimeout, CoordinationOptions options) {
-		CuratorFramework client = buildClient(connectString, sessionTimeout, options.access(), options.tls());
+		CuratorFramework client = ClientConnection.buildClient(CuratorFrameworkFactory.builder(), connectString,
+				sessionTimeout, options);
 		Coordination coordination = new Coordination(client, true, options);
 		client.start();
 		coordination.start();
 		return coordination;
 	}
 
-	/**
-	 * Builds a Curator client with the given settings, without starting it. The client
-	 * retries with exponential backoff, uses the session timeout as its connection
-	 * timeout, and neither tracks the ensemble's addresses nor creates container parents.
-	 */
-	static CuratorFramework buildClient(String connectString, Duration sessionTimeout, ZnodeAccess access,
-			@Nullable ClientTls tls) {
-		return buildClient(CuratorFrameworkFactory.builder(), connectString, sessionTimeout, access, tls);
-	}
-
-	/**
-	 * Builds such a client from a builder that has further settings.
-	 */
-	static CuratorFramework buildClient(CuratorFrameworkFactory.Builder builder, String connectString,
-			Duration sessionTimeout, ZnodeAccess access, @Nullable ClientTls tls) {
-		builder.connectString(connectString)
-			.sessionTimeoutMs(Math.toIntExact(sessionTimeout.toMillis()))
-			.connectionTimeoutMs(Math.toIntExact(sessionTimeout.toMillis()))
-			.retryPolicy(new BoundedExponentialBackoffRetry(100, 2_000, 10))
-			// The addresses that the members advertise may be unreachable from here.
-			.ensembleTracker(false)
-			.dontUseContainerParents();
-		access.applyTo(builder);
-		if (tls != null) {
-			tls.applyTo(builder);
-		}
-		return builder.build();
-	}
-
 	private void start() {
 		this.client.getConnectionStateListenable().addListener(this.connectionListener);
-		boolean connected = this.client.getZookeeperClient().isConnected();
-		this.log.recordInitialState(connected);
-		this.connectionCheck.onConnectionChanged(connected);
-		if (connected) {
-			this.chroot.ensure();
-		}
+		this.connection.recordInitialState();
 		long tick = Math.max(1, this.options.heartbeat().toNanos() / TICKS_PER_HEARTBEAT);
 		ScheduledFuture<?> unused = this.thread.scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.NANOSECONDS);
 	}
@@ -204,13 +159,6 @@ public final class Coordination implements AutoCloseable {
 	 */
 	public CuratorFramework client() {
 		this.clientIsShared = true;
-		return this.client;
-	}
-
-	/**
-	 * Returns the client for a use that sets no watches.
-	 */
-	CuratorFramework internalClient() {
 		return this.client;
 	}
 
@@ -239,14 +187,7 @@ public final class Coordination implements AutoCloseable {
 	 * such cause was found
 	 */
 	public @Nullable String connectionProblem() {
-		String problem = this.loginCheck.problem();
-		if (problem == null) {
-			problem = this.connectionCheck.problem();
-		}
-		if (problem == null) {
-			problem = this.log.versionProblem();
-		}
-		return (problem != null) ? problem : this.chroot.problem();
+		return this.connection.problem();
 	}
 
 	/**
@@ -255,7 +196,7 @@ public final class Coordination implements AutoCloseable {
 	 * @return the path, or {@code null} if no chroot is known to be missing
 	 */
 	public @Nullable String missingChroot() {
-		return this.chroot.missingPath();
+		return this.connection.missingChroot();
 	}
 
 	/**
@@ -269,7 +210,8 @@ public final class Coordination implements AutoCloseable {
 	 */
 	public Mirror mirror(String root, MirrorOptions options) {
 		PathUtils.validatePath(root);
-		SubtreeMirror mirror = new SubtreeMirror(this, root, options, this.options);
+		SubtreeMirror mirror = new SubtreeMirror(root, options, this.options, this.connection, this.elections,
+				this.announcements, new MirrorOwner());
 		this.mirrors.add(mirror);
 		if (this.closed) {
 			mirror.close();
@@ -296,7 +238,7 @@ public final class Coordination implements AutoCloseable {
 	 * @return the session id, or empty while disconnected
 	 */
 	public OptionalLong sessionId() {
-		ZooKeeper handle = internalHandle();
+		ZooKeeper handle = this.connection.handle();
 		if (handle == null || !handle.getState().isConnected()) {
 			return OptionalLong.empty();
 		}
@@ -308,7 +250,7 @@ public final class Coordination implements AutoCloseable {
 	 * @return the current state and the counters since startup
 	 */
 	public Status status() {
-		ConnectionLog.Summary summary = this.log.summary();
+		ConnectionLog.Summary summary = this.connection.summary();
 		return new Status(summary.connected(), summary.since(), summary.reconnects(), summary.sessionsLost(),
 				this.elections.count(), this.elections.epoch());
 	}
@@ -345,21 +287,6 @@ public final class Coordination implements AutoCloseable {
 			.flatMap(Stream::of)
 			.map(StackTraceElement::toString)
 			.collect(Collectors.joining("\n\tat "));
-	}
-
-	/**
-	 * Returns the counter of calls to {@link Mirror#announceOwnNodes()}.
-	 */
-	AtomicLong announcements() {
-		return this.announcements;
-	}
-
-	ConnectionLog log() {
-		return this.log;
-	}
-
-	Elections elections() {
-		return this.elections;
 	}
 
 	/**
@@ -415,19 +342,13 @@ public final class Coordination implements AutoCloseable {
 	}
 
 	private void connectionChanged(CuratorFramework source, ConnectionState state) {
-		this.log.onStateChanged(state);
-		this.connectionCheck.onConnectionChanged(state.isConnected());
+		this.connection.onStateChanged(state);
 		if (state.isConnected()) {
-			this.chroot.ensure();
 			this.mirrors.forEach(this::scheduleAttach);
 		}
 	}
 
-	/**
-	 * Schedules {@link #attach} on this connection's thread. Does nothing after this
-	 * connection has been closed.
-	 */
-	void scheduleAttach(SubtreeMirror mirror) {
+	private void scheduleAttach(SubtreeMirror mirror) {
 		try {
 			this.thread.execute(() -> attach(mirror));
 		}
@@ -436,37 +357,16 @@ public final class Coordination implements AutoCloseable {
 		}
 	}
 
-	/**
-	 * Unregisters the mirror from this connection, without closing it.
-	 */
-	void removeMirror(SubtreeMirror mirror) {
-		this.mirrors.remove(mirror);
-	}
-
-	/**
-	 * Returns whether the program or an open mirror may be watching a path.
-	 */
-	boolean mayWatch(String path) {
-		return this.clientIsShared || this.mirrors.stream().anyMatch((mirror) -> mirror.mayWatch(path));
-	}
-
 	private void attach(SubtreeMirror mirror) {
-		ZooKeeper handle = internalHandle();
+		ZooKeeper handle = this.connection.handle();
 		if (handle != null) {
 			mirror.attach(handle);
 		}
 	}
 
 	private void tick() {
-		ZooKeeper handle = internalHandle();
-		try {
-			this.connectionCheck.tick();
-			this.loginCheck.check(handle);
-		}
-		catch (RuntimeException | Error ex) {
-			// These checks only warn, and must not end the ticks.
-			logger.debug("The connection could not be checked", ex);
-		}
+		ZooKeeper handle = this.connection.handle();
+		this.connection.checkForProblems(handle);
 		this.mirrors.forEach((mirror) -> {
 			try {
 				attach(mirror);
@@ -479,19 +379,12 @@ public final class Coordination implements AutoCloseable {
 		try {
 			if (handle != null) {
 				this.heartbeat.tick(List.copyOf(this.mirrors), handle);
-				this.chroot.checkIfMissing(handle);
+				this.connection.checkMissingChroot(handle);
 			}
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("The heartbeat could not be sent", ex);
 		}
-	}
-
-	/**
-	 * Returns the chroot path of the connect string, or an empty string if there is none.
-	 */
-	String chroot() {
-		return this.chroot.path();
 	}
 
 	/**
@@ -502,28 +395,27 @@ public final class Coordination implements AutoCloseable {
 	 */
 	public @Nullable ZooKeeper currentHandle() {
 		this.clientIsShared = true;
-		return internalHandle();
+		return this.connection.handle();
 	}
 
-	/**
-	 * Returns the current handle for a mirror, or for a use that sets no watches.
-	 */
-	@Nullable ZooKeeper internalHandle() {
-		if (this.client.getState() != CuratorFrameworkState.STARTED) {
-			return null;
+	private final class MirrorOwner implements SubtreeMirror.Owner {
+
+		@Override
+		public void scheduleAttach(SubtreeMirror mirror) {
+			Coordination.this.scheduleAttach(mirror);
 		}
-		try {
-			return this.client.getZookeeperClient().getZooKeeper();
+
+		@Override
+		public void onClosed(SubtreeMirror mirror) {
+			Coordination.this.mirrors.remove(mirror);
 		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return null;
+
+		@Override
+		public boolean mayWatch(String path) {
+			return Coordination.this.clientIsShared
+					|| Coordination.this.mirrors.stream().anyMatch((mirror) -> mirror.mayWatch(path));
 		}
-		catch (Exception ex) {
-			// For example, an address cannot be resolved. The next tick retries.
-			logger.debug("The client has no handle now", ex);
-			return null;
-		}
+
 	}
 
 	/**

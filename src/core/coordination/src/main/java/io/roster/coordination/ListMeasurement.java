@@ -3,10 +3,10 @@ package io.roster.coordination;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
@@ -41,15 +41,18 @@ record ListMeasurement(Outcome outcome, int bytes) {
 
 	/**
 	 * Measures a list on a new thread, which then calls the callback.
+	 * @param clientFactory builds an unstarted client with the given configuration
 	 * @param buffer the {@code jute.maxbuffer} of the process's own connection
 	 */
-	static void start(Coordination coordination, String path, int buffer, Consumer<ListMeasurement> callback) {
-		Runnable task = () -> callback.accept(measure(coordination, path, buffer));
+	static void start(Function<ZKClientConfig, CuratorFramework> clientFactory, String path, int buffer,
+			Consumer<ListMeasurement> callback) {
+		Runnable task = () -> callback.accept(measure(clientFactory, path, buffer));
 		new DaemonThreads("roster-list-measurement").newThread(task).start();
 	}
 
-	private static ListMeasurement measure(Coordination coordination, String path, int buffer) {
-		try (CuratorFramework client = buildClient(coordination, buffer)) {
+	private static ListMeasurement measure(Function<ZKClientConfig, CuratorFramework> clientFactory, String path,
+			int buffer) {
+		try (CuratorFramework client = clientFactory.apply(configuration(buffer))) {
 			client.start();
 			if (!client.blockUntilConnected(Math.toIntExact(TIMEOUT.toSeconds()), TimeUnit.SECONDS)) {
 				return new ListMeasurement(Outcome.UNAVAILABLE, 0);
@@ -73,14 +76,12 @@ record ListMeasurement(Outcome outcome, int bytes) {
 		}
 	}
 
-	private static CuratorFramework buildClient(Coordination coordination, int buffer) {
+	private static ZKClientConfig configuration(int buffer) {
 		ZKClientConfig config = new ZKClientConfig();
 		long largerBuffer = Math.min((long) buffer * BUFFER_FACTOR, Integer.MAX_VALUE);
 		config.setProperty(ZKConfig.JUTE_MAXBUFFER, Long.toString(largerBuffer));
 		config.setProperty(ZKClientConfig.ZOOKEEPER_REQUEST_TIMEOUT, Long.toString(REQUEST_TIMEOUT.toMillis()));
-		String connectString = coordination.internalClient().getZookeeperClient().getCurrentConnectionString();
-		return Coordination.buildClient(CuratorFrameworkFactory.builder().zkClientConfig(config), connectString,
-				TIMEOUT, coordination.access(), coordination.tls());
+		return config;
 	}
 
 	/**

@@ -56,7 +56,7 @@ final class LongLists {
 			giveUp(watch, path, children);
 			return;
 		}
-		ListMeasurement.start(watch.mirror.coordination(), path, buffer,
+		ListMeasurement.start(watch.mirror.connection::buildSeparateClient, path, buffer,
 				(measurement) -> watch.runAfterEvents(() -> onMeasured(watch, path, children, measurement, step)));
 	}
 

@@ -1,5 +1,6 @@
 package io.roster.coordination;
 
+import io.roster.coordination.path.Paths;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.coordination.SubtreeReader.Scope;
 import io.roster.coordination.connection.Elections;
+import io.roster.coordination.path.Paths;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -86,14 +87,14 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 */
 	@Override
 	void readAll() {
-		this.announcements = this.mirror.coordination().announcements().get();
-		String chroot = this.mirror.coordination().chroot();
+		this.announcements = this.mirror.announcements.get();
+		String chroot = this.mirror.connection.chroot();
 		handle().getEphemerals(Paths.prependChroot(chroot, root()), (rc, context, paths) -> handleResponse(rc, () -> {
 			List<String> pathsBelowRoot = paths.stream()
 				.map((path) -> stripChroot(chroot, path))
 				.filter((path) -> Paths.isBelow(root(), path))
 				.toList();
-			this.mirror.coordination().elections().recordLastResponse(handle());
+			this.mirror.elections.recordLastResponse(handle());
 			this.paths = pathsBelowRoot;
 			TreeSnapshot known = this.mirror.snapshot();
 			boolean upToDate = inSync() && this.changed.isEmpty() && containsExactly(known, pathsBelowRoot);
@@ -202,7 +203,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	private boolean hasNewAnnouncement() {
-		return this.announcements != this.mirror.coordination().announcements().get();
+		return this.announcements != this.mirror.announcements.get();
 	}
 
 	/**
@@ -213,7 +214,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	@Override
 	void onProbeResult(OpResult result) {
 		handleResponse(codeOf(result), () -> {
-			this.mirror.coordination().elections().recordLastResponse(handle());
+			this.mirror.elections.recordLastResponse(handle());
 			if (codeOf(result) == Code.NONODE.intValue() && !this.paths.isEmpty()) {
 				checkServer();
 			}

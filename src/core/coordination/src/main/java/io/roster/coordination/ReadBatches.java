@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 
+import io.roster.coordination.path.Paths;
 import org.apache.zookeeper.data.Stat;
 
 /**

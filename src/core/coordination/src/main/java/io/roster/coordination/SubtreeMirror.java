@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -16,6 +17,7 @@ import java.util.function.UnaryOperator;
 
 import io.roster.coordination.connection.Elections;
 import io.roster.coordination.handle.ClientJars;
+import io.roster.coordination.path.Paths;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +44,15 @@ final class SubtreeMirror implements Mirror {
 	 */
 	private static final int SILENT_HEARTBEATS = 3;
 
-	private final Coordination coordination;
+	private final Owner owner;
+
+	final ClientConnection connection;
+
+	final Elections elections;
+
+	final AtomicLong announcements;
+
+	private final ZnodeAccess access;
 
 	private final String root;
 
@@ -95,17 +105,21 @@ final class SubtreeMirror implements Mirror {
 	 * Creates a mirror with an empty, unread snapshot. Nothing is watched or read until
 	 * {@link #attach} is called.
 	 */
-	SubtreeMirror(Coordination coordination, String root, MirrorOptions options,
-			CoordinationOptions coordinationOptions) {
+	SubtreeMirror(String root, MirrorOptions options, CoordinationOptions coordinationOptions,
+			ClientConnection connection, Elections elections, AtomicLong announcements, Owner owner) {
 		ClientJars.requireUsable();
-		this.coordination = coordination;
+		this.owner = owner;
+		this.connection = connection;
+		this.elections = elections;
+		this.announcements = announcements;
+		this.access = coordinationOptions.access();
 		this.root = root;
 		this.options = options;
 		this.ticker = coordinationOptions.ticker();
 		this.heartbeatNanos = coordinationOptions.heartbeat().toNanos();
 		this.publicationDelays = new PublicationDelays(this.ticker);
 		this.longLists = new LongLists(this.ticker);
-		this.retry = new ReadRetry(root, coordination.access(), this.ticker);
+		this.retry = new ReadRetry(root, this.access, this.ticker);
 		this.snapshot = TreeSnapshot.unread(root);
 		this.lastContactNanos = this.ticker.getAsLong();
 	}
@@ -129,7 +143,7 @@ final class SubtreeMirror implements Mirror {
 			return;
 		}
 		if (this.parts.add(part)) {
-			this.coordination.scheduleAttach(this);
+			this.owner.scheduleAttach(this);
 		}
 	}
 
@@ -142,7 +156,7 @@ final class SubtreeMirror implements Mirror {
 	@Override
 	public void announceOwnNodes() {
 		this.getsAnnouncements = true;
-		this.coordination.announcements().incrementAndGet();
+		this.announcements.incrementAndGet();
 	}
 
 	/**
@@ -169,7 +183,7 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public ZnodeAccess access() {
-		return this.coordination.access();
+		return this.access;
 	}
 
 	@Override
@@ -199,13 +213,13 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public boolean connected() {
-		return this.coordination.internalClient().getZookeeperClient().isConnected();
+		return this.connection.isConnected();
 	}
 
 	@Override
 	public @Nullable String refusal() {
 		String refusal = this.retry.refusal();
-		return (refusal != null) ? refusal : this.coordination.connectionProblem();
+		return (refusal != null) ? refusal : this.connection.problem();
 	}
 
 	@Override
@@ -262,7 +276,7 @@ final class SubtreeMirror implements Mirror {
 		SubtreeWatch last = this.watch;
 		this.watch = null;
 		this.mirrorListeners.clear();
-		this.coordination.removeMirror(this);
+		this.owner.onClosed(this);
 		if (last != null) {
 			last.remove();
 		}
@@ -344,8 +358,8 @@ final class SubtreeMirror implements Mirror {
 		notifyNewSubscribers();
 	}
 
-	Coordination coordination() {
-		return this.coordination;
+	Owner owner() {
+		return this.owner;
 	}
 
 	@Nullable SubtreeWatch watch() {
@@ -377,7 +391,7 @@ final class SubtreeMirror implements Mirror {
 	 */
 	void recordZxid(long zxid) {
 		this.newestZxid = Math.max(this.newestZxid, zxid);
-		this.coordination.elections().recordZxid(zxid);
+		this.elections.recordZxid(zxid);
 	}
 
 	PublicationDelays publicationDelays() {
@@ -405,7 +419,7 @@ final class SubtreeMirror implements Mirror {
 	void publishSynced(SubtreeWatch source, Collection<Node> nodes, long newest, Set<String> loadedParts) {
 		TreeSnapshot before = this.snapshot;
 		boolean rebuilt = newest < this.newestZxid;
-		Elections elections = this.coordination.elections();
+		Elections elections = this.elections;
 		if (rebuilt) {
 			elections.recordRebuild(source.handle(), newest, this.newestZxid);
 		}
@@ -413,7 +427,7 @@ final class SubtreeMirror implements Mirror {
 		elections.recordZxid(newest);
 		elections.recordLastResponse(source.handle());
 		this.retry.recordSuccess();
-		this.coordination.log().recordSupportedServer();
+		this.connection.recordSupportedServer();
 		TreeSnapshot after = TreeSnapshot.of(this.root, newest, nodes);
 		this.snapshot = after;
 		source.enterSync();
@@ -519,7 +533,7 @@ final class SubtreeMirror implements Mirror {
 		boolean wasInSync = dropWatch(ended);
 		boolean connectionLost = code == Code.CONNECTIONLOSS || code == Code.SESSIONEXPIRED;
 		if (code == Code.UNIMPLEMENTED) {
-			this.coordination.log().recordOldServer();
+			this.connection.recordOldServer();
 		}
 		if (!connectionLost) {
 			this.retry.recordFailure(code);
@@ -538,7 +552,7 @@ final class SubtreeMirror implements Mirror {
 	void restart(SubtreeWatch ended, String reason) {
 		logger.info("{} is read again: {}", this.root, reason);
 		notifyDisconnected(dropWatch(ended));
-		this.coordination.scheduleAttach(this);
+		this.owner.scheduleAttach(this);
 	}
 
 	/**
@@ -585,6 +599,25 @@ final class SubtreeMirror implements Mirror {
 			}
 		}
 		return events;
+	}
+
+	/**
+	 * What a mirror needs from the object that holds all mirrors of a connection.
+	 */
+	interface Owner {
+
+		/**
+		 * Has {@link SubtreeMirror#attach} called soon, on another thread.
+		 */
+		void scheduleAttach(SubtreeMirror mirror);
+
+		void onClosed(SubtreeMirror mirror);
+
+		/**
+		 * Returns whether the program or an open mirror may be watching the path.
+		 */
+		boolean mayWatch(String path);
+
 	}
 
 }

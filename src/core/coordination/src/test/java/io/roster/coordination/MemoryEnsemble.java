@@ -10,6 +10,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 
+import io.roster.coordination.path.Paths;
 import io.roster.coordination.znode.Reply;
 import org.apache.jute.Record;
 import org.apache.zookeeper.CreateMode;

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
+import io.roster.coordination.path.Paths;
 import org.apache.zookeeper.data.Stat;
 
 /**

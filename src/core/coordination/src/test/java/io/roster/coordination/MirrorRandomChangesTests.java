@@ -17,6 +17,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
 import io.roster.coordination.connection.Elections;
+import io.roster.coordination.path.Paths;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;

@@ -21,7 +21,7 @@ public final class ConnectionLog {
 	 * The logger name for this whole package, so that users can set the level through the
 	 * name of the public class.
 	 */
-	static final String LOGGER_NAME = "io.roster.coordination.Coordination";
+	public static final String LOGGER_NAME = "io.roster.coordination.Coordination";
 
 	private static final Logger logger = LoggerFactory.getLogger(LOGGER_NAME);
 

@@ -1,6 +1,6 @@
 /**
- * Observes the connection to ZooKeeper: losses, their causes, failed logins and
- * elections. Not for applications. Begin with {@code ConnectionLog}.
+ * Observes the connection to ZooKeeper: losses, their causes, failed logins, elections
+ * and a missing chroot. Not for applications. Begin with {@code ConnectionLog}.
  */
 @NullMarked
 package io.roster.coordination.connection;

@@ -1,7 +1,9 @@
-package io.roster.coordination;
+package io.roster.coordination.connection;
 
-import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 import io.roster.coordination.thread.DaemonThreads;
 import org.apache.curator.framework.CuratorFramework;
@@ -10,6 +12,7 @@ import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ConnectStringParser;
+import org.apache.zookeeper.data.ACL;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -20,37 +23,40 @@ import org.slf4j.LoggerFactory;
  * {@code NoNode}. This class therefore creates the path, using a temporary client without
  * the chroot. If that fails, the path is reported as missing until it appears.
  */
-final class Chroot {
+public final class Chroot {
 
-	private static final Logger logger = LoggerFactory.getLogger(Coordination.class);
+	private static final Logger logger = LoggerFactory.getLogger(ConnectionLog.LOGGER_NAME);
 
-	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+	private final Supplier<String> connectString;
 
-	private final Coordination coordination;
+	private final Function<String, CuratorFramework> clientFactory;
+
+	private final Supplier<List<ACL>> acl;
 
 	private final AtomicBoolean checking = new AtomicBoolean();
 
 	private volatile @Nullable String missingPath;
 
 	/**
-	 * Creates an instance for the given connection.
-	 * @param coordination the source of the connect string, credentials and TLS settings
+	 * Creates the chroot of a connection.
+	 * @param connectString returns the current connect string
+	 * @param clientFactory builds an unstarted client for a connect string
+	 * @param acl returns the ACL of the znodes that this class creates
 	 */
-	Chroot(Coordination coordination) {
-		this.coordination = coordination;
+	public Chroot(Supplier<String> connectString, Function<String, CuratorFramework> clientFactory,
+			Supplier<List<ACL>> acl) {
+		this.connectString = connectString;
+		this.clientFactory = clientFactory;
+		this.acl = acl;
 	}
 
 	/**
 	 * Returns the chroot path that prefixes all of the client's paths, or an empty string
 	 * if there is none.
 	 */
-	String path() {
-		String chroot = new ConnectStringParser(connectString()).getChrootPath();
+	public String path() {
+		String chroot = new ConnectStringParser(this.connectString.get()).getChrootPath();
 		return (chroot != null) ? chroot : "";
-	}
-
-	private String connectString() {
-		return this.coordination.internalClient().getZookeeperClient().getCurrentConnectionString();
 	}
 
 	/**
@@ -58,11 +64,11 @@ final class Chroot {
 	 * the chroot is missing. Does nothing if no chroot is configured or the client has no
 	 * handle. Does not block.
 	 */
-	void ensure() {
+	public void ensure(Supplier<@Nullable ZooKeeper> currentHandle) {
 		if (path().isEmpty()) {
 			return;
 		}
-		ZooKeeper handle = this.coordination.internalHandle();
+		ZooKeeper handle = currentHandle.get();
 		if (handle != null) {
 			handle.exists("/", false, (rc, path, context, stat) -> {
 				if (Code.get(rc) == Code.NONODE) {
@@ -76,12 +82,12 @@ final class Chroot {
 	/**
 	 * Returns the chroot if it does not exist and could not be created, or {@code null}.
 	 */
-	@Nullable String missingPath() {
+	public @Nullable String missingPath() {
 		return this.missingPath;
 	}
 
 	/** Returns a description of the {@link #missingPath()}, or {@code null}. */
-	@Nullable String problem() {
+	public @Nullable String problem() {
 		String path = this.missingPath;
 		if (path == null) {
 			return null;
@@ -94,7 +100,7 @@ final class Chroot {
 	 * Checks whether a missing chroot has appeared, with at most one request in flight.
 	 * Does not block.
 	 */
-	void checkIfMissing(ZooKeeper handle) {
+	public void checkIfMissing(ZooKeeper handle) {
 		String missing = this.missingPath;
 		if (missing == null || !this.checking.compareAndSet(false, true)) {
 			return;
@@ -110,16 +116,15 @@ final class Chroot {
 	}
 
 	private void create() {
-		String connectString = connectString();
+		String connectString = this.connectString.get();
 		int chrootStart = connectString.indexOf('/');
 		String path = connectString.substring(chrootStart);
-		try (CuratorFramework temporaryClient = Coordination.buildClient(connectString.substring(0, chrootStart),
-				SESSION_TIMEOUT, this.coordination.access(), this.coordination.tls())) {
+		try (CuratorFramework temporaryClient = this.clientFactory.apply(connectString.substring(0, chrootStart))) {
 			temporaryClient.start();
 			temporaryClient.create()
 				.creatingParentsIfNeeded()
 				.withMode(CreateMode.PERSISTENT)
-				.withACL(this.coordination.access().acl(ZnodeGrant.SHARED), true)
+				.withACL(this.acl.get(), true)
 				.forPath(path, new byte[0]);
 			logger.info("Created {}, in which the connect string {} ends", path, connectString);
 		}

@@ -1,11 +1,11 @@
-package io.roster.coordination;
+package io.roster.coordination.path;
 
 import org.apache.zookeeper.common.PathUtils;
 
 /**
  * Utility methods for absolute znode paths.
  */
-final class Paths {
+public final class Paths {
 
 	private Paths() {
 	}
@@ -14,19 +14,19 @@ final class Paths {
 	 * Returns the parent path, which is {@code /} for a top-level node and for {@code /}
 	 * itself.
 	 */
-	static String parent(String path) {
+	public static String parent(String path) {
 		int slash = path.lastIndexOf('/');
 		return (slash > 0) ? path.substring(0, slash) : "/";
 	}
 
-	static String name(String path) {
+	public static String name(String path) {
 		return path.substring(path.lastIndexOf('/') + 1);
 	}
 
 	/**
 	 * Converts a client's path to the server's path by prepending the chroot.
 	 */
-	static String prependChroot(String chroot, String path) {
+	public static String prependChroot(String chroot, String path) {
 		if (path.equals("/") && !chroot.isEmpty()) {
 			return chroot;
 		}
@@ -37,7 +37,7 @@ final class Paths {
 	 * Returns whether the path is a descendant of the root, at any depth. The root itself
 	 * does not count.
 	 */
-	static boolean isBelow(String root, String path) {
+	public static boolean isBelow(String root, String path) {
 		String prefix = root.equals("/") ? root : root + '/';
 		return path.startsWith(prefix) && path.length() > root.length();
 	}
@@ -46,7 +46,7 @@ final class Paths {
 	 * Returns the first segment of the path below the root, such as {@code b} for the
 	 * root {@code /a} and the path {@code /a/b/c}.
 	 */
-	static String firstSegmentBelow(String root, String path) {
+	public static String firstSegmentBelow(String root, String path) {
 		int start = root.equals("/") ? 1 : root.length() + 1;
 		int end = path.indexOf('/', start);
 		return (end < 0) ? path.substring(start) : path.substring(start, end);
@@ -55,7 +55,7 @@ final class Paths {
 	/**
 	 * Returns whether the given string is a valid name for a single znode.
 	 */
-	static boolean isValidName(String name) {
+	public static boolean isValidName(String name) {
 		try {
 			PathUtils.validatePath("/" + name);
 			return !name.isEmpty() && name.indexOf('/') < 0;
@@ -66,7 +66,7 @@ final class Paths {
 		}
 	}
 
-	static String child(String parent, String name) {
+	public static String child(String parent, String name) {
 		return parent.equals("/") ? parent + name : parent + '/' + name;
 	}
 
