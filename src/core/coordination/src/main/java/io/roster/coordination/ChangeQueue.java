@@ -12,6 +12,9 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.roster.coordination.path.Paths;
+import io.roster.coordination.read.ReadBatches;
+import io.roster.coordination.read.ReadLog;
+import io.roster.coordination.read.WatchRequests;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher.Event.EventType;
@@ -23,9 +26,8 @@ import org.jspecify.annotations.Nullable;
  * mirror's lock.
  * <p>
  * When an event reports that a znode was created or written, the queue reads the znode
- * and the mirror then publishes the change. An event that waits for its read holds back
- * all later events. Deletions need no read, and neither do the events of a mirror without
- * data.
+ * and then publishes the change. An event that waits for its read holds back all later
+ * events. Deletions need no read, and neither do the events of a mirror without data.
  * <p>
  * Servers older than 3.9 send events without a zxid. In that case, the zxid is read from
  * the node, or from its parent after a deletion. Until then, the snapshot has a unique
@@ -33,9 +35,17 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChangeQueue {
 
-	private final SubtreeWatch watch;
+	private final WatchRequests requests;
 
-	private final SubtreeMirror mirror;
+	private final NodeSelection selection;
+
+	private final MirrorContent content;
+
+	private final PublicationDelays publicationDelays;
+
+	private final ReadBatches.Batcher nodeBatches;
+
+	private final ReadLog log;
 
 	private final Deque<PendingChange> waiting = new ArrayDeque<>();
 
@@ -54,9 +64,15 @@ final class ChangeQueue {
 
 	private int pendingZxidLookups;
 
-	ChangeQueue(SubtreeWatch watch, SubtreeMirror mirror) {
-		this.watch = watch;
-		this.mirror = mirror;
+	private boolean connectionLost;
+
+	ChangeQueue(WatchRequests requests, WatchContext context) {
+		this.requests = requests;
+		this.selection = context.selection();
+		this.content = context.content();
+		this.publicationDelays = context.publicationDelays();
+		this.nodeBatches = context.batches().nodes();
+		this.log = context.log();
 	}
 
 	/**
@@ -80,8 +96,8 @@ final class ChangeQueue {
 	 * read from the server.
 	 */
 	void onEvent(EventType type, String path, long zxid) {
-		boolean readsData = this.watch.readsDataOf(path);
-		PendingChange change = new PendingChange(type, path, zxid, readsData, this.mirror.publicationDelays().now());
+		boolean readsData = this.selection.readsDataOf(path);
+		PendingChange change = new PendingChange(type, path, zxid, readsData, this.publicationDelays.now());
 		this.waiting.add(change);
 		if (change.isDeletion()) {
 			this.deletions.merge(path, 1, Integer::sum);
@@ -90,7 +106,7 @@ final class ChangeQueue {
 		if (readsData && !change.isDeletion()) {
 			this.reads.computeIfAbsent(path, (key) -> new ArrayList<>(1)).add(change);
 			if (type == EventType.NodeDataChanged) {
-				this.watch.runAfterEvents(() -> readUnlessResolved(change));
+				this.requests.runAfterEvents(() -> readUnlessResolved(change));
 			}
 			else {
 				read(change);
@@ -131,9 +147,10 @@ final class ChangeQueue {
 	 * large to read), because an oversized response may have caused the loss.
 	 */
 	void onConnectionLost() {
+		this.connectionLost = true;
 		this.waiting.forEach((change) -> change.followUpSteps.forEach(Runnable::run));
 		List<String> reading = this.waiting.stream().filter((each) -> each.reading).map((each) -> each.path).toList();
-		this.mirror.batches().nodes().markSuspects(reading);
+		this.nodeBatches.markSuspects(reading);
 	}
 
 	/**
@@ -160,8 +177,8 @@ final class ChangeQueue {
 	}
 
 	private void read(PendingChange change) {
-		Stat stat = Node.statOf(this.mirror.snapshot().find(change.path));
-		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.watch.maxResponseBytes()) {
+		Stat stat = Node.statOf(this.content.snapshot().find(change.path));
+		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.requests.maxResponseBytes()) {
 			readData(change);
 			return;
 		}
@@ -169,7 +186,7 @@ final class ChangeQueue {
 			if (currentStat == null) {
 				change.resolve(null);
 			}
-			else if (ReadBatches.sizeOfNode(currentStat) <= this.watch.maxResponseBytes()) {
+			else if (ReadBatches.sizeOfNode(currentStat) <= this.requests.maxResponseBytes()) {
 				readData(change);
 			}
 			else {
@@ -180,21 +197,19 @@ final class ChangeQueue {
 
 	private void readData(PendingChange change) {
 		change.reading = true;
-		this.watch.handle()
-			.getData(change.path, false, (rc, path, context, data, stat) -> this.watch.handleResponse(rc, () -> {
-				change.reading = false;
-				if (stat != null) {
-					Node node = new Node(change.path, stat.getCzxid(), stat, data);
-					change.resolve(node.limitedTo(this.mirror.options().maxDataBytes()));
-				}
-				else if (rc == Code.NOAUTH.intValue()) {
-					change.resolve(new Node(change.path, change.creationZxid(), null, null));
-				}
-				else {
-					change.resolve(null);
-				}
-				publishResolved();
-			}, Code.NONODE, Code.NOAUTH), null);
+		this.requests.readData(change.path, (code, stat, data) -> {
+			change.reading = false;
+			if (stat != null) {
+				change.resolve(this.selection.limit(new Node(change.path, stat.getCzxid(), stat, data)));
+			}
+			else if (code == Code.NOAUTH) {
+				change.resolve(new Node(change.path, change.creationZxid(), null, null));
+			}
+			else {
+				change.resolve(null);
+			}
+			publishResolved();
+		});
 	}
 
 	/**
@@ -202,16 +217,16 @@ final class ChangeQueue {
 	 * error ends the watch without calling the callback.
 	 */
 	private void readStat(String path, Consumer<@Nullable Stat> callback) {
-		this.watch.handle().exists(path, false, (rc, p, context, stat) -> this.watch.handleResponse(rc, () -> {
+		this.requests.readStat(path, (code, stat) -> {
 			callback.accept(stat);
 			publishResolved();
-		}, Code.NONODE, Code.NOAUTH), null);
+		});
 	}
 
 	private void publishResolved() {
 		List<NodeChange> changes = new ArrayList<>();
 		List<Runnable> followUpSteps = new ArrayList<>();
-		TreeSnapshot tree = this.mirror.snapshot();
+		TreeSnapshot tree = this.content.snapshot();
 		boolean anyResolved = false;
 		boolean hasZxid = true;
 		PendingChange change = this.waiting.peek();
@@ -221,15 +236,15 @@ final class ChangeQueue {
 			forgetRead(change);
 			anyResolved = true;
 			hasZxid &= change.hasZxid;
-			this.mirror.recordZxid(change.zxid);
+			this.content.recordZxid(change.zxid);
 			tree = apply(change, tree, changes);
 			followUpSteps.addAll(change.followUpSteps);
 			change = this.waiting.peek();
 		}
-		if (anyResolved && this.watch.inSync()) {
-			this.mirror.publish(tree.withRevision(revision(hasZxid)), changes);
+		if (anyResolved && !this.connectionLost) {
+			this.content.publish(tree.withRevision(revision(hasZxid)), changes);
 			if (!changes.isEmpty()) {
-				this.mirror.publicationDelays().reportDelay(oldestReceivedAt);
+				this.publicationDelays.reportDelay(oldestReceivedAt);
 			}
 		}
 		followUpSteps.forEach(Runnable::run);
@@ -244,9 +259,9 @@ final class ChangeQueue {
 
 	private long revision(boolean hasZxid) {
 		if (hasZxid || isIdle()) {
-			return this.mirror.newestZxid();
+			return this.content.newestZxid();
 		}
-		return this.mirror.nextPlaceholderRevision();
+		return this.content.nextPlaceholderRevision();
 	}
 
 	private TreeSnapshot apply(PendingChange change, TreeSnapshot tree, List<NodeChange> changes) {
@@ -254,7 +269,7 @@ final class ChangeQueue {
 		if (change.isDeletion()) {
 			return applyDeletion(change, known, tree, changes);
 		}
-		if (!change.readsData && this.watch.readsDataOf(change.path)) {
+		if (!change.readsData && this.selection.readsDataOf(change.path)) {
 			// The node's part has been requested since, and the node is read with it.
 			return tree;
 		}
@@ -269,7 +284,9 @@ final class ChangeQueue {
 		if (known != null && known.isSameAs(current)) {
 			if (change.readsData && current.stat() == null) {
 				// Access was denied. Keep the last known state, as SubtreeReader does.
-				this.mirror.retry().warnOfOldData(known);
+				if (known.data() != null) {
+					this.log.warnOfOldData(known.path());
+				}
 				return tree;
 			}
 			boolean writtenWithoutRead = !change.readsData && change.type == EventType.NodeDataChanged;
@@ -308,21 +325,21 @@ final class ChangeQueue {
 		String path = change.isDeletion() ? Paths.parent(change.path) : change.path;
 		readStat(path, (stat) -> {
 			this.pendingZxidLookups--;
-			TreeSnapshot tree = this.mirror.snapshot();
+			TreeSnapshot tree = this.content.snapshot();
 			List<NodeChange> changes = new ArrayList<>();
 			if (stat != null && change.isDeletion()) {
-				this.mirror.recordZxid(stat.getPzxid());
+				this.content.recordZxid(stat.getPzxid());
 			}
 			else if (stat != null) {
-				this.mirror.recordZxid(relevantZxid(path, stat));
+				this.content.recordZxid(relevantZxid(path, stat));
 				Node known = tree.find(path);
 				Node nodeWithStat = new Node(path, stat.getCzxid(), stat, null);
-				if (known != null && known.isSameAs(nodeWithStat) && !this.watch.readsDataOf(path)) {
+				if (known != null && known.isSameAs(nodeWithStat) && !this.selection.readsDataOf(path)) {
 					changes.add(new NodeChange.Updated(known, nodeWithStat));
 					tree = tree.with(nodeWithStat);
 				}
 			}
-			this.mirror.publish(tree.withRevision(revision(false)), changes);
+			this.content.publish(tree.withRevision(revision(false)), changes);
 		});
 	}
 
@@ -331,7 +348,7 @@ final class ChangeQueue {
 	 * would not see them.
 	 */
 	private long relevantZxid(String path, Stat stat) {
-		return this.watch.keepsOnlyName(path) ? stat.getCzxid() : stat.getMzxid();
+		return this.selection.keepsOnlyName(path) ? stat.getCzxid() : stat.getMzxid();
 	}
 
 	/**

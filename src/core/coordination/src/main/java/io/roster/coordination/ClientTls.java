@@ -55,7 +55,8 @@ public record ClientTls(Supplier<SSLContext> contexts, List<String> protocols, L
 	 */
 	public void applyTo(CuratorFrameworkFactory.Builder builder) {
 		requireSupport(Version.getVersion());
-		builder.zkClientConfig(new TlsClientConfig(this, builder.getZkClientConfig()));
+		builder.zkClientConfig(
+				new TlsClientConfig(this.contexts, this.protocols, this.ciphers, builder.getZkClientConfig()));
 	}
 
 	/**

@@ -13,8 +13,8 @@ import org.apache.zookeeper.ZooKeeper;
 
 /**
  * Checks all mirrors of a connection with a single request as soon as one mirror has been
- * idle for a heartbeat interval. A mirror that offers no {@linkplain SubtreeWatch#probe
- * probe} sends its own request. Called on the thread of the {@link Coordination}.
+ * idle for a heartbeat interval. A mirror that offers no {@linkplain Watch#probe probe}
+ * sends its own request. Called on the thread of the {@link Coordination}.
  */
 final class Heartbeat {
 
@@ -26,20 +26,20 @@ final class Heartbeat {
 	 * probe check the server separately.
 	 */
 	void tick(List<SubtreeMirror> mirrors, ZooKeeper handle) {
-		Map<SubtreeWatch, List<Op>> probes = new LinkedHashMap<>();
+		Map<Watch, List<Op>> probes = new LinkedHashMap<>();
 		// Check this before the ages: a response may still be updating the mirrors.
 		boolean isAnswered = !this.unanswered.contains(handle);
 		boolean due = false;
 		for (SubtreeMirror mirror : mirrors) {
-			SubtreeWatch watch = mirror.watch();
-			if (watch != null && watch.inSync() && watch.handle() == handle) {
+			Watch watch = mirror.watchInSyncOn(handle);
+			if (watch != null) {
 				List<Op> probe = watch.probe(watch.maxResponseBytes() / 2 / mirrors.size());
 				if (!probe.isEmpty()) {
 					probes.put(watch, probe);
 					due |= mirror.isHeartbeatDue();
 				}
 				else if (mirror.isHeartbeatDue()) {
-					mirror.runIfCurrent(watch, watch::checkServer);
+					watch.runUnlessEnded(watch::checkServer);
 				}
 			}
 		}
@@ -55,7 +55,7 @@ final class Heartbeat {
 		}
 	}
 
-	private void send(Map<SubtreeWatch, List<Op>> probes, ZooKeeper handle) {
+	private void send(Map<Watch, List<Op>> probes, ZooKeeper handle) {
 		List<Op> operations = probes.values().stream().flatMap(List::stream).toList();
 		handle.multi(operations, (rc, path, context, results) -> {
 			try {
@@ -68,7 +68,7 @@ final class Heartbeat {
 					});
 				}
 				else {
-					probes.keySet().forEach((watch) -> watch.handleResponse(rc, watch::checkServer));
+					probes.keySet().forEach((watch) -> watch.onProbeFailed(rc));
 				}
 			}
 			finally {

@@ -6,10 +6,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import io.roster.coordination.SubtreeReader.Scope;
 import io.roster.coordination.connection.Elections;
 import io.roster.coordination.path.Paths;
+import io.roster.coordination.read.ReadBatches;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -18,17 +22,20 @@ import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.ZooKeeper;
 
 /**
- * Watches the {@linkplain MirrorOptions#ownNodes() ephemeral nodes of this session} for
- * the duration of one connection. Guarded by the mirror's lock.
+ * Watches the {@linkplain MirrorOptions#ownNodes() ephemeral nodes of this session}.
  * <p>
  * This watch uses no {@link ChangeQueue}. When a node changes, it lists the session's
  * nodes and reads those that are new or changed. The listing also reveals changes that
  * produce no event: a new node, and the deletion of an unreadable node.
  */
-final class OwnNodesWatch extends SubtreeWatch {
+final class OwnNodesWatch extends Watch {
+
+	private final Supplier<String> chroot;
+
+	private final Announcements announcements;
 
 	/**
-	 * The paths with a watch. {@link #remove()} reads them without the lock.
+	 * The paths with a watch. {@link #watchedPaths()} reads them without the lock.
 	 */
 	private final Set<String> watched = ConcurrentHashMap.newKeySet();
 
@@ -44,26 +51,28 @@ final class OwnNodesWatch extends SubtreeWatch {
 	private volatile List<String> paths = List.of();
 
 	/**
-	 * The value of the announcement counter when the last listing was requested. An
-	 * {@linkplain Mirror#announceOwnNodes() announcement} signals that this session may
-	 * have created ephemeral nodes.
+	 * The number of announcements when the last listing was requested.
 	 */
-	private volatile long announcements;
+	private volatile long handledAnnouncements;
 
-	OwnNodesWatch(SubtreeMirror mirror, ZooKeeper handle) {
-		super(mirror, handle);
+	OwnNodesWatch(String root, ZooKeeper handle, WatchContext context, Owner owner, Supplier<String> chroot,
+			Announcements announcements) {
+		super(root, handle, context, owner);
+		this.chroot = chroot;
+		this.announcements = announcements;
 	}
 
 	@Override
 	void start() {
-		handle().exists(root(), false,
-				(rc, path, context, stat) -> handleResponse(rc, this::watchConnection, Code.NONODE), null);
+		this.handle.exists(this.root, false,
+				(rc, path, context, stat) -> this.requests.handleResponse(rc, this::watchConnection, Code.NONODE),
+				null);
 	}
 
 	/** The watch only serves to receive connection events. */
 	private void watchConnection() {
-		handle().exists(connectionPath(), watcher(),
-				(rc, path, context, stat) -> handleResponse(rc, this::sync, Code.NONODE), null);
+		this.handle.exists(connectionPath(), this.watcher,
+				(rc, path, context, stat) -> this.requests.handleResponse(rc, this::syncAndRead, Code.NONODE), null);
 	}
 
 	/**
@@ -73,7 +82,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * would replace the watch of another mirror.
 	 */
 	private String connectionPath() {
-		return Paths.child(root(), ".connection");
+		return Paths.child(this.root, ".connection");
 	}
 
 	/**
@@ -86,24 +95,27 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 * adds the chroot to the request and strips it from the results.
 	 */
 	@Override
-	void readAll() {
-		this.announcements = this.mirror.announcements.get();
-		String chroot = this.mirror.connection.chroot();
-		handle().getEphemerals(Paths.prependChroot(chroot, root()), (rc, context, paths) -> handleResponse(rc, () -> {
-			List<String> pathsBelowRoot = paths.stream()
-				.map((path) -> stripChroot(chroot, path))
-				.filter((path) -> Paths.isBelow(root(), path))
-				.toList();
-			this.mirror.elections.recordLastResponse(handle());
-			this.paths = pathsBelowRoot;
-			TreeSnapshot known = this.mirror.snapshot();
-			boolean upToDate = inSync() && this.changed.isEmpty() && containsExactly(known, pathsBelowRoot);
-			if (upToDate) {
-				this.checking = false;
-				return;
-			}
-			readChanged(pathsBelowRoot, known);
-		}), null);
+	protected void readAll() {
+		this.handledAnnouncements = this.announcements.count();
+		String prefix = this.chroot.get();
+		this.handle.getEphemerals(Paths.prependChroot(prefix, this.root),
+				(rc, context, listed) -> this.requests.handleResponse(rc, () -> onListed(prefix, listed)), null);
+	}
+
+	private void onListed(String prefix, List<String> listed) {
+		List<String> pathsBelowRoot = listed.stream()
+			.map((path) -> stripChroot(prefix, path))
+			.filter((path) -> Paths.isBelow(this.root, path))
+			.toList();
+		recordLastResponse();
+		this.paths = pathsBelowRoot;
+		TreeSnapshot known = this.content.snapshot();
+		boolean upToDate = inSync() && this.changed.isEmpty() && containsExactly(known, pathsBelowRoot);
+		if (upToDate) {
+			this.checking = false;
+			return;
+		}
+		readChanged(pathsBelowRoot, known);
 	}
 
 	private static String stripChroot(String chroot, String path) {
@@ -133,34 +145,32 @@ final class OwnNodesWatch extends SubtreeWatch {
 			}
 		}
 		this.changed.clear();
-		startReading(Scope.NODES, outdated);
+		createReader(Scope.NODES, outdated, this::onRead).proceed();
 	}
 
 	private void watchNode(String path) {
-		handle().addWatch(path, watcher(), AddWatchMode.PERSISTENT, (rc, at, context) -> {
+		this.handle.addWatch(path, this.watcher, AddWatchMode.PERSISTENT, (rc, at, context) -> {
 		}, null);
 	}
 
 	/**
-	 * Ends the read and publishes its nodes together with the unchanged nodes: as a full
+	 * Publishes the nodes that were read together with the unchanged nodes: as a full
 	 * sync the first time, and as differences afterwards. The revision is the last zxid
 	 * that the handle has seen; a full sync uses {@code newestZxid} if that is higher.
 	 * Lists the nodes again if events arrived during the read.
 	 */
-	@Override
-	void finishReading(Collection<Node> read, long newestZxid) {
+	private void onRead(Collection<Node> read, long newestZxid) {
 		List<Node> nodes = new ArrayList<>(read);
 		nodes.addAll(this.unchanged);
 		this.unchanged.clear();
-		endReading();
 		this.checking = false;
-		long lastZxid = Elections.lastZxid(handle());
+		long lastZxid = Elections.lastZxid(this.handle);
 		if (inSync()) {
-			this.mirror.publishDifferences(nodes, lastZxid);
+			this.content.publishDifferences(nodes, lastZxid);
 		}
 		else {
 			// The zxids of this session's nodes do not reflect changes to other nodes.
-			this.mirror.publishSynced(this, nodes, Math.max(newestZxid, lastZxid), Set.of());
+			enterSync(nodes, Math.max(newestZxid, lastZxid), Set.of());
 		}
 		if (!this.changed.isEmpty()) {
 			checkServer();
@@ -168,7 +178,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	@Override
-	void onNodeEvent(WatchedEvent event) {
+	protected void onNodeEvent(WatchedEvent event) {
 		this.changed.add(event.getPath());
 		checkServer();
 	}
@@ -193,7 +203,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	@Override
 	List<Op> probe(int maxBytes) {
 		List<String> known = this.paths;
-		if (!this.mirror.getsAnnouncements() || known.size() > ReadBatches.MAX_BATCH_SIZE || hasNewAnnouncement()) {
+		if (!this.announcements.areUsed() || known.size() > ReadBatches.MAX_BATCH_SIZE || hasNewAnnouncement()) {
 			return List.of();
 		}
 		if (known.isEmpty()) {
@@ -203,7 +213,7 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	private boolean hasNewAnnouncement() {
-		return this.announcements != this.mirror.announcements.get();
+		return this.handledAnnouncements != this.announcements.count();
 	}
 
 	/**
@@ -213,8 +223,8 @@ final class OwnNodesWatch extends SubtreeWatch {
 	 */
 	@Override
 	void onProbeResult(OpResult result) {
-		handleResponse(codeOf(result), () -> {
-			this.mirror.elections.recordLastResponse(handle());
+		this.requests.handleResponse(codeOf(result), () -> {
+			recordLastResponse();
 			if (codeOf(result) == Code.NONODE.intValue() && !this.paths.isEmpty()) {
 				checkServer();
 			}
@@ -222,11 +232,45 @@ final class OwnNodesWatch extends SubtreeWatch {
 	}
 
 	@Override
-	void remove() {
-		if (handle().getState().isConnected()) {
-			remove(connectionPath());
-			this.watched.forEach(this::remove);
+	protected List<String> watchedPaths() {
+		return Stream.concat(Stream.of(connectionPath()), this.watched.stream()).toList();
+	}
+
+	/**
+	 * The {@linkplain Mirror#announceOwnNodes() announcements} of new nodes, as one
+	 * mirror sees them. This class is thread-safe.
+	 */
+	static final class Announcements {
+
+		private final AtomicLong count;
+
+		private volatile boolean used;
+
+		/**
+		 * Creates the announcements of one mirror.
+		 * @param count the counter that all mirrors of the connection share
+		 */
+		Announcements(AtomicLong count) {
+			this.count = count;
 		}
+
+		void announce() {
+			this.used = true;
+			this.count.incrementAndGet();
+		}
+
+		/**
+		 * Returns whether this mirror has ever received an announcement. Only then may it
+		 * rely on them.
+		 */
+		boolean areUsed() {
+			return this.used;
+		}
+
+		long count() {
+			return this.count.get();
+		}
+
 	}
 
 }

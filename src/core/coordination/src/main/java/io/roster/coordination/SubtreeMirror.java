@@ -1,127 +1,104 @@
 package io.roster.coordination;
 
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Collection;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
-import java.util.function.UnaryOperator;
 
+import io.roster.coordination.OwnNodesWatch.Announcements;
 import io.roster.coordination.connection.Elections;
 import io.roster.coordination.handle.ClientJars;
 import io.roster.coordination.path.Paths;
+import io.roster.coordination.read.LastContact;
+import io.roster.coordination.read.ListGuard;
+import io.roster.coordination.read.ReadBatches;
+import io.roster.coordination.read.ReadLog;
+import io.roster.coordination.read.ReadRetry;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.WatchedEvent;
+import org.apache.zookeeper.Watcher;
+import org.apache.zookeeper.Watcher.Event.EventType;
+import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The {@link Mirror} implementation. Holds the snapshot, the listeners, and the
- * {@link SubtreeWatch} for the current connection. An event passes from the
- * {@link SubtreeWatch} through its {@link ChangeQueue} to {@link #publish}, which
- * notifies the listeners: the {@code Directory} for discovery, and the {@code LockStore}
- * for locks.
+ * The {@link Mirror} implementation. Starts a {@link Watch} for each connection, ends it,
+ * and has {@link ReadRetry} decide when to start the next. The watch keeps the
+ * {@link MirrorContent} current.
  * <p>
  * All changes are made under one lock, for which the handle's event thread waits. So by
  * the time the event thread processes a response, the mirror and its listeners have seen
  * all earlier events. Other threads hold the lock only briefly.
  */
-final class SubtreeMirror implements Mirror {
+final class SubtreeMirror implements Mirror, Watch.Owner {
 
 	private static final Logger logger = LoggerFactory.getLogger(SubtreeMirror.class);
-
-	/**
-	 * The number of heartbeats without a response after which a mirror is stale.
-	 */
-	private static final int SILENT_HEARTBEATS = 3;
-
-	private final Owner owner;
-
-	final ClientConnection connection;
-
-	final Elections elections;
-
-	final AtomicLong announcements;
-
-	private final ZnodeAccess access;
 
 	private final String root;
 
 	private final MirrorOptions options;
 
-	private final LongSupplier ticker;
+	private final ZnodeAccess access;
 
-	private final long heartbeatNanos;
+	private final ClientConnection connection;
+
+	private final Announcements announcements;
+
+	private final Owner owner;
 
 	private final ReentrantLock lock = new ReentrantLock();
 
-	private final MirrorListeners mirrorListeners = new MirrorListeners();
-
-	private final PublicationDelays publicationDelays;
-
-	private final ReadBatches batches = new ReadBatches();
-
-	private final LongLists longLists;
-
-	private final ReadRetry retry;
+	private final MirrorListeners listeners = new MirrorListeners();
 
 	private final CompletableFuture<Snapshot> firstSnapshot = new CompletableFuture<>();
 
-	private volatile TreeSnapshot snapshot;
+	private final NodeSelection selection;
 
-	private volatile @Nullable SubtreeWatch watch;
+	private final MirrorContent content;
 
-	private volatile long lastContactNanos;
+	private final LastContact lastContact;
+
+	private final PublicationDelays publicationDelays;
+
+	private final ReadRetry retry;
+
+	private final ReadLog log;
+
+	private final WatchContext watchContext;
+
+	/** The watch that has not ended yet, if any. */
+	private volatile @Nullable Watch watch;
 
 	private volatile boolean closed;
-
-	private volatile boolean getsAnnouncements;
-
-	/**
-	 * The parts that have been requested through {@link #read}. A part is a named group
-	 * of the root's children with their subtrees, such as the znodes of one service.
-	 */
-	private final Set<String> parts = ConcurrentHashMap.newKeySet();
-
-	private final Set<String> partsRead = new HashSet<>();
-
-	private long newestZxid;
-
-	/**
-	 * The next placeholder revision. Negative, so that it never equals a zxid.
-	 */
-	private long placeholderRevision = ThreadLocalRandom.current().nextLong(Long.MIN_VALUE / 2, Node.UNKNOWN);
 
 	/**
 	 * Creates a mirror with an empty, unread snapshot. Nothing is watched or read until
 	 * {@link #attach} is called.
 	 */
 	SubtreeMirror(String root, MirrorOptions options, CoordinationOptions coordinationOptions,
-			ClientConnection connection, Elections elections, AtomicLong announcements, Owner owner) {
+			ClientConnection connection, Elections elections, AtomicLong announcementCount, Owner owner) {
 		ClientJars.requireUsable();
-		this.owner = owner;
-		this.connection = connection;
-		this.elections = elections;
-		this.announcements = announcements;
-		this.access = coordinationOptions.access();
+		LongSupplier ticker = coordinationOptions.ticker();
 		this.root = root;
 		this.options = options;
-		this.ticker = coordinationOptions.ticker();
-		this.heartbeatNanos = coordinationOptions.heartbeat().toNanos();
-		this.publicationDelays = new PublicationDelays(this.ticker);
-		this.longLists = new LongLists(this.ticker);
-		this.retry = new ReadRetry(root, this.access, this.ticker);
-		this.snapshot = TreeSnapshot.unread(root);
-		this.lastContactNanos = this.ticker.getAsLong();
+		this.access = coordinationOptions.access();
+		this.connection = connection;
+		this.announcements = new Announcements(announcementCount);
+		this.owner = owner;
+		this.selection = new NodeSelection(root, options);
+		this.content = new MirrorContent(this.selection, this.listeners, elections, this.firstSnapshot);
+		this.lastContact = new LastContact(ticker, coordinationOptions.heartbeat());
+		this.publicationDelays = new PublicationDelays(ticker);
+		this.retry = new ReadRetry(ticker);
+		this.log = new ReadLog(root, (path) -> this.access.refusalOf(path));
+		ListGuard listGuard = new ListGuard(ticker, this.retry, this.log, connection::buildSeparateClient);
+		this.watchContext = new WatchContext(this.selection, this.content, this.lastContact, this.publicationDelays,
+				new ReadBatches(), listGuard, this.log, elections);
 	}
 
 	@Override
@@ -136,49 +113,14 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public void read(String part) {
-		if (this.options.partOf() == null) {
-			return;
-		}
-		if (this.options.watchesParts() && !Paths.isValidName(part)) {
-			return;
-		}
-		if (this.parts.add(part)) {
+		if (this.selection.request(part)) {
 			this.owner.scheduleAttach(this);
 		}
 	}
 
-	/**
-	 * Announces that this session may have created ephemeral nodes by incrementing the
-	 * connection's announcement counter, so that mirrors of the session's own nodes list
-	 * them again. From then on, this mirror may skip that listing in heartbeats without a
-	 * new announcement.
-	 */
 	@Override
 	public void announceOwnNodes() {
-		this.getsAnnouncements = true;
-		this.announcements.incrementAndGet();
-	}
-
-	/**
-	 * Returns whether this mirror may have a watch whose path is exactly the given path.
-	 */
-	boolean mayWatch(String path) {
-		boolean watchesBelowRoot = this.options.watchesParts() || this.options.ownSessionOnly();
-		return path.equals(root()) || (watchesBelowRoot && Paths.isBelow(root(), path));
-	}
-
-	/**
-	 * Returns whether {@link #announceOwnNodes()} has ever been called on this mirror.
-	 */
-	boolean getsAnnouncements() {
-		return this.getsAnnouncements;
-	}
-
-	/**
-	 * Returns a copy of the set of requested parts.
-	 */
-	Set<String> parts() {
-		return Set.copyOf(this.parts);
+		this.announcements.announce();
 	}
 
 	@Override
@@ -187,13 +129,13 @@ final class SubtreeMirror implements Mirror {
 	}
 
 	@Override
-	public TreeSnapshot snapshot() {
-		return this.snapshot;
+	public Snapshot snapshot() {
+		return this.content.snapshot();
 	}
 
 	/**
-	 * Returns a copy of the future for the first snapshot, so that a caller cannot
-	 * complete or cancel the original.
+	 * Returns a copy of the future, so that a caller cannot complete or cancel the
+	 * original.
 	 */
 	@Override
 	public CompletableFuture<Snapshot> firstSnapshot() {
@@ -202,13 +144,12 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public Duration age() {
-		return Duration.ofNanos(Math.max(0, this.ticker.getAsLong() - this.lastContactNanos));
+		return this.lastContact.age();
 	}
 
 	@Override
 	public boolean stale() {
-		return handle() == null
-				|| this.ticker.getAsLong() - this.lastContactNanos > SILENT_HEARTBEATS * this.heartbeatNanos;
+		return handle() == null || this.lastContact.isTooOld();
 	}
 
 	@Override
@@ -218,46 +159,30 @@ final class SubtreeMirror implements Mirror {
 
 	@Override
 	public @Nullable String refusal() {
-		String refusal = this.retry.refusal();
+		String refusal = this.log.refusal();
 		return (refusal != null) ? refusal : this.connection.problem();
 	}
 
 	@Override
 	public @Nullable ZooKeeper handle() {
-		SubtreeWatch current = this.watch;
+		Watch current = this.watch;
 		return (current != null && current.inSync()) ? current.handle() : null;
 	}
 
-	/**
-	 * Returns a future that completes once the events received so far have been
-	 * published, or the watch has ended. The future is already complete if there is no
-	 * watch.
-	 */
 	@Override
 	public CompletableFuture<Void> caughtUp() {
-		SubtreeWatch current = this.watch;
+		Watch current = this.watch;
 		if (current == null) {
 			return CompletableFuture.completedFuture(null);
 		}
 		CompletableFuture<Void> caughtUp = new CompletableFuture<>();
-		// Complete the future outside the lock, so that its callbacks do not hold it.
-		Runnable completeFuture = () -> current.runUnlockedAfterEvents(() -> caughtUp.complete(null));
-		current.runUnlockedAfterEvents(() -> {
-			runIfCurrent(current, () -> current.runAfterQueuedChanges(completeFuture));
-			if (this.watch != current) {
-				completeFuture.run();
-			}
-		});
+		current.runWhenCaughtUp(() -> caughtUp.complete(null));
 		return caughtUp;
 	}
 
-	/**
-	 * Adds the listener and delivers its initial events, if any. If another thread holds
-	 * the lock, that thread delivers them instead.
-	 */
 	@Override
 	public Subscription subscribe(MirrorListener listener) {
-		Subscription subscription = this.mirrorListeners.add(listener);
+		Subscription subscription = this.listeners.add(listener);
 		notifyNewSubscribers();
 		return subscription;
 	}
@@ -273,12 +198,12 @@ final class SubtreeMirror implements Mirror {
 			return;
 		}
 		this.closed = true;
-		SubtreeWatch last = this.watch;
+		Watch last = this.watch;
 		this.watch = null;
-		this.mirrorListeners.clear();
+		this.listeners.clear();
 		this.owner.onClosed(this);
 		if (last != null) {
-			last.remove();
+			last.remove(this.owner::mayWatch);
 		}
 		this.firstSnapshot
 			.completeExceptionally(new IllegalStateException("The mirror of " + this.root + " is closed"));
@@ -286,9 +211,8 @@ final class SubtreeMirror implements Mirror {
 
 	/**
 	 * Starts watching on the given handle, provided that it is connected, the mirror is
-	 * open and no retry delay is pending. In any case, first ends a watch on a previous
-	 * handle with {@link #restart}. If the mirror already watches on this handle, only
-	 * reads newly requested parts. Finally, delivers any pending initial events.
+	 * open and no pause is pending. In any case, first ends a watch on a previous handle.
+	 * If the mirror already watches on this handle, only reads newly requested parts.
 	 * <p>
 	 * Called after connecting, after each {@link #read}, and periodically in case an
 	 * attempt has failed.
@@ -297,23 +221,16 @@ final class SubtreeMirror implements Mirror {
 	void attach(ZooKeeper handle) {
 		this.lock.lock();
 		try {
-			SubtreeWatch current = this.watch;
+			Watch current = this.watch;
 			if (current != null && current.handle() != handle) {
-				restart(current, "the handle was replaced");
+				onEventsMissed(current, "the handle was replaced");
 				current = null;
 			}
 			if (current != null) {
 				current.readParts();
 			}
 			else if (!this.closed && handle.getState().isConnected() && this.retry.mayTryAgain()) {
-				SubtreeWatch next = createWatch(handle);
-				this.watch = next;
-				next.start();
-				if (this.closed) {
-					// A concurrent close() may have found no watch to remove.
-					this.watch = null;
-					next.remove();
-				}
+				startWatch(handle);
 			}
 		}
 		finally {
@@ -322,26 +239,52 @@ final class SubtreeMirror implements Mirror {
 		notifyNewSubscribers();
 	}
 
-	private SubtreeWatch createWatch(ZooKeeper handle) {
-		if (this.options.ownSessionOnly()) {
-			return new OwnNodesWatch(this, handle);
+	private void startWatch(ZooKeeper handle) {
+		Watch next = createWatch(handle);
+		this.watch = next;
+		next.start();
+		if (this.closed) {
+			// A concurrent close() may have found no watch to remove.
+			this.watch = null;
+			next.remove(this.owner::mayWatch);
 		}
-		return new SubtreeWatch(this, handle);
+	}
+
+	private Watch createWatch(ZooKeeper handle) {
+		if (this.options.ownSessionOnly()) {
+			return new OwnNodesWatch(this.root, handle, this.watchContext, this, this.connection::chroot,
+					this.announcements);
+		}
+		return new SubtreeWatch(this.root, handle, this.watchContext, this);
 	}
 
 	/**
-	 * Returns whether no response or event has arrived for a heartbeat interval.
+	 * Returns whether this mirror may have a watch whose path is exactly the given path.
 	 */
+	boolean mayWatch(String path) {
+		boolean watchesBelowRoot = this.options.watchesParts() || this.options.ownSessionOnly();
+		return path.equals(this.root) || (watchesBelowRoot && Paths.isBelow(this.root, path));
+	}
+
+	/**
+	 * Returns the current watch if it is in sync on the given handle.
+	 */
+	@Nullable Watch watchInSyncOn(ZooKeeper handle) {
+		Watch current = this.watch;
+		return (current != null && current.inSync() && current.handle() == handle) ? current : null;
+	}
+
 	boolean isHeartbeatDue() {
-		return this.ticker.getAsLong() - this.lastContactNanos >= this.heartbeatNanos;
+		return this.lastContact.isHeartbeatDue();
 	}
 
-	/**
-	 * Runs a step under the lock, unless the given watch is no longer the current one. If
-	 * the step throws an exception, logs it and detaches the watch so that the subtree is
-	 * read again. Finally, delivers any pending initial events.
-	 */
-	void runIfCurrent(SubtreeWatch source, Runnable step) {
+	@Override
+	public Watcher watcherFor(ZooKeeper handle) {
+		return new HandleWatcher(this, handle);
+	}
+
+	@Override
+	public void runIfCurrent(Watch source, Runnable step) {
 		this.lock.lock();
 		try {
 			if (this.watch == source) {
@@ -350,7 +293,7 @@ final class SubtreeMirror implements Mirror {
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("The mirror of {} could not apply a change, and reads everything again", this.root, ex);
-			detach(source, Code.RUNTIMEINCONSISTENCY);
+			onFailed(source, Code.RUNTIMEINCONSISTENCY);
 		}
 		finally {
 			this.lock.unlock();
@@ -358,185 +301,28 @@ final class SubtreeMirror implements Mirror {
 		notifyNewSubscribers();
 	}
 
-	Owner owner() {
-		return this.owner;
-	}
-
-	@Nullable SubtreeWatch watch() {
-		return this.watch;
-	}
-
-	ReadBatches batches() {
-		return this.batches;
-	}
-
-	LongLists longLists() {
-		return this.longLists;
-	}
-
-	ReadRetry retry() {
-		return this.retry;
-	}
-
-	/**
-	 * Records that a response or event has just arrived, which resets the {@link #age()}.
-	 */
-	void recordContact() {
-		this.lastContactNanos = this.ticker.getAsLong();
-	}
-
-	/**
-	 * Advances the newest known zxid if the given one is higher. In either case, passes
-	 * the given zxid on for the detection of elections.
-	 */
-	void recordZxid(long zxid) {
-		this.newestZxid = Math.max(this.newestZxid, zxid);
-		this.elections.recordZxid(zxid);
-	}
-
-	PublicationDelays publicationDelays() {
-		return this.publicationDelays;
-	}
-
-	long newestZxid() {
-		return this.newestZxid;
-	}
-
-	/**
-	 * Returns a new, unique negative revision for a snapshot whose zxid is not known yet.
-	 */
-	long nextPlaceholderRevision() {
-		return this.placeholderRevision--;
-	}
-
-	/**
-	 * Replaces the snapshot after a full read, resets the retry backoff, marks the watch
-	 * as in sync, notifies the listeners of the sync and of any new parts, and completes
-	 * {@link #firstSnapshot()}. The given zxid replaces the newest known one and is
-	 * passed on for the detection of elections. If it is lower than the newest one seen
-	 * before, the ensemble is reported as rebuilt.
-	 */
-	void publishSynced(SubtreeWatch source, Collection<Node> nodes, long newest, Set<String> loadedParts) {
-		TreeSnapshot before = this.snapshot;
-		boolean rebuilt = newest < this.newestZxid;
-		Elections elections = this.elections;
-		if (rebuilt) {
-			elections.recordRebuild(source.handle(), newest, this.newestZxid);
-		}
-		this.newestZxid = newest;
-		elections.recordZxid(newest);
-		elections.recordLastResponse(source.handle());
+	@Override
+	public void onSynced() {
 		this.retry.recordSuccess();
+		this.log.recordSuccess();
 		this.connection.recordSupportedServer();
-		TreeSnapshot after = TreeSnapshot.of(this.root, newest, nodes);
-		this.snapshot = after;
-		source.enterSync();
-		this.mirrorListeners.notifyListeners(new MirrorEvent.Synced(after, after.changesSince(before), rebuilt));
-		notifyPartsRead(loadedParts);
-		this.firstSnapshot.complete(after);
 	}
 
 	/**
-	 * Updates the snapshot with the nodes of newly read parts. Children of the root that
-	 * belong to these parts but are not among the given nodes are removed. Listeners
-	 * receive only a {@link MirrorEvent.PartsRead}, and only for parts that have not been
-	 * reported before.
+	 * Ends the watch. The failure counts towards the pause before the next attempt,
+	 * except for a connection that was lost while in sync. A later tick attaches the
+	 * mirror again.
 	 */
-	void publishParts(Collection<Node> nodes, Set<String> loadedParts) {
-		TreeSnapshot after = this.snapshot;
-		for (String path : after.children(this.root).stream().map(Node::path).toList()) {
-			if (isPartOf(path, loadedParts)) {
-				after = after.without(path);
-			}
-		}
-		for (Node node : nodes) {
-			after = after.with(node);
-		}
-		this.snapshot = after;
-		notifyPartsRead(loadedParts);
-	}
-
-	/**
-	 * Publishes the creations and deletions revealed by a new listing of the root's
-	 * children. Skips the children in watched parts, because they have their own events.
-	 */
-	void publishNames(SubtreeWatch source, Collection<String> names) {
-		TreeSnapshot after = this.snapshot;
-		List<NodeChange> changes = new ArrayList<>();
-		for (Node node : after.children(this.root)) {
-			if (!names.contains(node.name()) && source.keepsOnlyName(node.path())) {
-				changes.add(new NodeChange.Deleted(node));
-				after = after.without(node.path());
-			}
-		}
-		for (String name : names) {
-			Node node = new Node(Paths.child(this.root, name), Node.UNKNOWN, null, null);
-			if (after.find(node.path()) == null && source.keepsOnlyName(node.path())) {
-				changes.add(new NodeChange.Created(node));
-				after = after.with(node);
-			}
-		}
-		publish(after.withRevision(this.newestZxid), changes);
-	}
-
-	/**
-	 * Returns whether the path belongs to one of the given parts, as determined by its
-	 * first segment below the root. Always {@code false} for the root itself, and if this
-	 * is not an on-demand mirror.
-	 */
-	boolean isPartOf(String path, Set<String> partNames) {
-		UnaryOperator<String> partOf = this.options.partOf();
-		return partOf != null && Paths.isBelow(this.root, path)
-				&& partNames.contains(partOf.apply(Paths.firstSegmentBelow(this.root, path)));
-	}
-
-	private void notifyPartsRead(Set<String> loadedParts) {
-		Set<String> newParts = new HashSet<>(loadedParts);
-		newParts.removeAll(this.partsRead);
-		if (this.partsRead.addAll(newParts)) {
-			this.mirrorListeners.notifyListeners(new MirrorEvent.PartsRead(this.snapshot, Set.copyOf(newParts)));
-		}
-	}
-
-	/**
-	 * Replaces the snapshot with the given nodes, using the zxid as its revision, and
-	 * notifies the listeners of the differences. Does nothing if there are none. Called
-	 * when the session's own nodes have been read again on the same connection.
-	 */
-	void publishDifferences(Collection<Node> nodes, long zxid) {
-		TreeSnapshot after = TreeSnapshot.of(this.root, zxid, nodes);
-		List<NodeChange> changes = after.changesSince(this.snapshot);
-		if (!changes.isEmpty()) {
-			publish(after, changes);
-		}
-	}
-
-	/**
-	 * Replaces the snapshot and notifies the listeners of each change. Every event
-	 * carries the snapshot that includes all of the changes.
-	 */
-	void publish(TreeSnapshot after, List<NodeChange> changes) {
-		this.snapshot = after;
-		changes.forEach((change) -> this.mirrorListeners.notifyListeners(new MirrorEvent.Changed(after, change)));
-	}
-
-	/**
-	 * Ends the given watch after a lost connection or a failed read, if it is still
-	 * current, and notifies the listeners if the mirror was in sync. The failure counts
-	 * towards the retry backoff, except for a connection that was lost while in sync. A
-	 * later tick attaches the mirror again.
-	 */
-	void detach(SubtreeWatch ended, Code code) {
-		if (this.watch != ended) {
+	@Override
+	public void onFailed(Watch source, Code code) {
+		if (this.watch != source) {
 			return;
 		}
-		boolean wasInSync = dropWatch(ended);
+		// End the watch first, so that a thread that sees a refusal sees a stale mirror.
+		boolean wasInSync = endWatch(source);
 		boolean connectionLost = code == Code.CONNECTIONLOSS || code == Code.SESSIONEXPIRED;
-		if (code == Code.UNIMPLEMENTED) {
-			this.connection.recordOldServer();
-		}
 		if (!connectionLost) {
-			this.retry.recordFailure(code);
+			recordError(code);
 		}
 		else if (!wasInSync) {
 			this.retry.recordConnectionLoss();
@@ -544,41 +330,51 @@ final class SubtreeMirror implements Mirror {
 		notifyDisconnected(wasInSync);
 	}
 
-	/**
-	 * Ends the given watch and schedules an immediate full read, because events may have
-	 * been missed. Logs the reason, and sends a {@link MirrorEvent.Disconnected} if the
-	 * mirror was in sync.
-	 */
-	void restart(SubtreeWatch ended, String reason) {
-		logger.info("{} is read again: {}", this.root, reason);
-		notifyDisconnected(dropWatch(ended));
-		this.owner.scheduleAttach(this);
+	private void recordError(Code code) {
+		if (code == Code.NOAUTH) {
+			this.retry.recordRefusal();
+			this.log.recordRefusal();
+			return;
+		}
+		if (code == Code.UNIMPLEMENTED) {
+			this.connection.recordOldServer();
+		}
+		boolean isFirstPause = this.retry.recordError();
+		if (isFirstPause) {
+			this.log.warnOfError(code);
+		}
 	}
 
 	/**
-	 * Neither removes the watch from the server nor notifies the listeners. Called before
-	 * a refusal is recorded, so that a thread that sees the refusal also sees a stale
-	 * mirror.
+	 * Ends the watch, and schedules an immediate full read.
 	 */
-	private boolean dropWatch(SubtreeWatch ended) {
-		boolean wasInSync = ended.inSync();
-		ended.onConnectionLost();
+	@Override
+	public void onEventsMissed(Watch source, String reason) {
+		logger.info("{} is read again: {}", this.root, reason);
+		notifyDisconnected(endWatch(source));
+		this.owner.scheduleAttach(this);
+	}
+
+	/** Returns whether the watch was in sync. */
+	private boolean endWatch(Watch current) {
+		boolean wasInSync = current.inSync();
+		current.end();
 		this.watch = null;
 		return wasInSync;
 	}
 
 	private void notifyDisconnected(boolean wasInSync) {
 		if (wasInSync) {
-			this.mirrorListeners.notifyListeners(new MirrorEvent.Disconnected(this.snapshot));
+			this.listeners.notifyListeners(new MirrorEvent.Disconnected(snapshot()));
 		}
 	}
 
 	private void notifyNewSubscribers() {
 		// If another thread holds the lock, it notifies new subscribers after unlocking.
 		// This way, subscribe() never waits for a listener.
-		while (this.mirrorListeners.hasNewSubscribers() && this.lock.tryLock()) {
+		while (this.listeners.hasNewSubscribers() && this.lock.tryLock()) {
 			try {
-				this.mirrorListeners.notifyNewSubscribers(initialEvents());
+				this.listeners.notifyNewSubscribers(this.content.initialEvents(handle() != null));
 			}
 			finally {
 				this.lock.unlock();
@@ -586,19 +382,28 @@ final class SubtreeMirror implements Mirror {
 		}
 	}
 
-	private List<MirrorEvent> initialEvents() {
-		TreeSnapshot current = this.snapshot;
-		List<MirrorEvent> events = new ArrayList<>();
-		if (current.loaded()) {
-			events.add(new MirrorEvent.Synced(current, current.changesSince(TreeSnapshot.unread(this.root)), false));
-			if (!this.partsRead.isEmpty()) {
-				events.add(new MirrorEvent.PartsRead(current, Set.copyOf(this.partsRead)));
-			}
-			if (handle() == null) {
-				events.add(new MirrorEvent.Disconnected(current));
-			}
+	private void onEvent(ZooKeeper handle, WatchedEvent event) {
+		Watch current = this.watch;
+		if (event.getType() == EventType.None && event.getState() == KeeperState.SyncConnected) {
+			this.owner.scheduleAttach(this);
 		}
-		return events;
+		else if (current != null && current.handle() == handle) {
+			current.onEvent(event);
+		}
+	}
+
+	/**
+	 * The watcher that receives a mirror's events from one handle, on the handle's event
+	 * thread. Instances for the same mirror and handle are equal, so neither the client
+	 * nor the server keeps a duplicate after a reconnect.
+	 */
+	private record HandleWatcher(SubtreeMirror mirror, ZooKeeper handle) implements Watcher {
+
+		@Override
+		public void process(WatchedEvent event) {
+			this.mirror.onEvent(this.handle, event);
+		}
+
 	}
 
 	/**

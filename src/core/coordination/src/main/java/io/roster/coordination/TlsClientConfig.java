@@ -1,8 +1,11 @@
 package io.roster.coordination;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 
+import javax.net.ssl.SSLContext;
 import javax.security.auth.login.Configuration;
 
 import io.roster.coordination.handle.JaasLogin;
@@ -21,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TlsClientConfig extends ZKClientConfig {
 
-	private final ClientTls tls;
+	private final Supplier<SSLContext> contexts;
 
 	private final @Nullable ZKClientConfig fallback;
 
@@ -36,8 +39,9 @@ final class TlsClientConfig extends ZKClientConfig {
 	 * @param fallback the source of all other properties, or {@code null} for the
 	 * defaults
 	 */
-	TlsClientConfig(ClientTls tls, @Nullable ZKClientConfig fallback) {
-		this.tls = tls;
+	TlsClientConfig(Supplier<SSLContext> contexts, List<String> protocols, List<String> ciphers,
+			@Nullable ZKClientConfig fallback) {
+		this.contexts = contexts;
 		this.fallback = fallback;
 		this.tlsProperties.put(SECURE_CLIENT, "true");
 		this.tlsProperties.put(ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
@@ -46,11 +50,11 @@ final class TlsClientConfig extends ZKClientConfig {
 			this.tlsProperties.put(this.supplierProperty, SuppliedContext.class.getName());
 			this.tlsProperties.put(names.getSslProviderProperty(), "JDK");
 			this.tlsProperties.put(names.getSslHostnameVerificationEnabledProperty(), "true");
-			if (!tls.protocols().isEmpty()) {
-				this.tlsProperties.put(names.getSslEnabledProtocolsProperty(), String.join(",", tls.protocols()));
+			if (!protocols.isEmpty()) {
+				this.tlsProperties.put(names.getSslEnabledProtocolsProperty(), String.join(",", protocols));
 			}
-			if (!tls.ciphers().isEmpty()) {
-				this.tlsProperties.put(names.getSslCipherSuitesProperty(), String.join(",", tls.ciphers()));
+			if (!ciphers.isEmpty()) {
+				this.tlsProperties.put(names.getSslCipherSuitesProperty(), String.join(",", ciphers));
 			}
 		}
 	}
@@ -91,7 +95,7 @@ final class TlsClientConfig extends ZKClientConfig {
 			return super.getProperty(key);
 		}
 		if (key.equals(this.supplierProperty)) {
-			SuppliedContext.expect(this.tls.contexts());
+			SuppliedContext.expect(this.contexts);
 		}
 		String value = this.tlsProperties.get(key);
 		if (value != null) {

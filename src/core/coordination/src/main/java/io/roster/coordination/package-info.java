@@ -2,11 +2,21 @@
  * The connection to a ZooKeeper ensemble, and the {@link io.roster.coordination.Mirror},
  * an in-memory copy of one subtree of znodes. Service discovery and locks use both. This
  * package must not depend on services, locks or Spring. Begin with {@code Coordination}
- * and {@code SubtreeWatch}.
+ * and {@code Watch}.
  * <p>
- * A watch event passes through three classes: {@code SubtreeWatch} receives the event,
- * {@code ChangeQueue} reads the node and preserves the order, and {@code SubtreeMirror}
- * publishes the change to its listeners.
+ * Each class of the mirror uses only the classes below it. A lower class returns a
+ * result, or reports to an interface that it declares.
+ *
+ * <pre>
+ * Coordination                       holds the mirrors, and sends their Heartbeat
+ *   SubtreeMirror                    has the lock, and starts a Watch for each connection
+ *     SubtreeWatch, OwnNodesWatch    set the watches; Watch has their states
+ *       SubtreeReader                reads a tree in batches
+ *       ChangeQueue                  reads changed nodes, and keeps the order of events
+ *         MirrorContent              has the snapshot, and notifies the listeners
+ *         NodeSelection              says whose data is kept
+ *         the package read           sends requests, and has the rules for sizes and retries
+ * </pre>
  * <p>
  * Events and responses arrive in zxid order on the event thread of the ZooKeeper handle.
  * Code on that thread must never block.
@@ -15,7 +25,7 @@
  * instances the application has already read.
  * <ol>
  * <li>{@code SubtreeWatch} receives ZooKeeper's event and passes it to its
- * {@code ChangeQueue}. The queue reads the znode. {@code SubtreeMirror} notifies its
+ * {@code ChangeQueue}. The queue reads the znode. {@code MirrorContent} notifies its
  * listeners of the change.</li>
  * <li>One of these listeners is the {@code Directory}. Its {@code IndexBuilder} builds
  * the instance lists: {@code InstanceParser} converts the znode to an instance, and

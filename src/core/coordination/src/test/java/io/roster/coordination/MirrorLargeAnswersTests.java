@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.roster.coordination.read.ReadBatches;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;

@@ -165,11 +165,12 @@ class OldServerMirrorTests {
 	@Test
 	void aDeletionDuringAFullReadDoesNotHideALossOfData() throws Exception {
 		writer.create().creatingParentsIfNeeded().forPath("/old/tree/newest");
-		SubtreeMirror mirror = (SubtreeMirror) follow("/old/tree", MirrorOptions.withData());
+		Mirror mirror = follow("/old/tree", MirrorOptions.withData());
 		this.handles.hold("getData /old/tree/newest");
 		this.handles.requests().clear();
 		// The mirror has seen transactions that the ensemble no longer has.
-		mirror.runIfCurrent(Objects.requireNonNull(mirror.watch()), () -> mirror.recordZxid(mirror.newestZxid() + 100));
+		Watch watch = watchOf(mirror);
+		watch.runUnlessEnded(() -> watch.content.recordZxid(watch.content.newestZxid() + 100));
 		readAgain(mirror);
 		Expect.soon(() -> assertThat(this.handles.requests()).contains("getData /old/tree/newest"));
 		writer.delete().forPath("/old/tree/newest");
@@ -178,9 +179,12 @@ class OldServerMirrorTests {
 	}
 
 	private static void readAgain(Mirror mirror) {
-		SubtreeMirror subtree = (SubtreeMirror) mirror;
-		SubtreeWatch watch = Objects.requireNonNull(subtree.watch());
-		subtree.runIfCurrent(watch, () -> subtree.restart(watch, "a test asks for it"));
+		Watch watch = watchOf(mirror);
+		watch.runUnlessEnded(() -> watch.restart("a test asks for it"));
+	}
+
+	private static Watch watchOf(Mirror mirror) {
+		return Objects.requireNonNull(((SubtreeMirror) mirror).watchInSyncOn(Objects.requireNonNull(mirror.handle())));
 	}
 
 	private MirrorEvent.Synced awaitSynced() {

@@ -22,6 +22,8 @@ import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.JavaCodeUnit;
 import com.tngtech.archunit.core.domain.JavaMethod;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
+import com.tngtech.archunit.library.dependencies.SliceAssignment;
+import com.tngtech.archunit.library.dependencies.SliceIdentifier;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -377,6 +379,28 @@ class ArchitectureTests {
 	void packagesHaveNoCycles() {
 		slices().matching("io.roster.(**)").should().beFreeOfCycles().check(product);
 		slices().matching("io.roster.registry.(*)..").should().beFreeOfCycles().check(product);
+	}
+
+	@Test
+	void theClassesOfTheMirrorHaveNoCycles() {
+		Set<String> packages = Set.of(ROOT + "coordination", ROOT + "coordination.read");
+		SliceAssignment topLevelClasses = new SliceAssignment() {
+
+			@Override
+			public SliceIdentifier getIdentifierOf(JavaClass type) {
+				if (!packages.contains(type.getPackageName())) {
+					return SliceIdentifier.ignore();
+				}
+				return SliceIdentifier.of(type.getName().replaceFirst("\\$.*", ""));
+			}
+
+			@Override
+			public String getDescription() {
+				return "the top-level classes of " + packages;
+			}
+
+		};
+		slices().assignedFrom(topLevelClasses).should().beFreeOfCycles().check(product);
 	}
 
 	@Test

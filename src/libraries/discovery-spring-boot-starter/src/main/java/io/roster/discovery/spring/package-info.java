@@ -8,7 +8,7 @@
  * <p>
  * <b>The first request for a service reads its znodes.</b>
  * <ol>
- * <li>If the application has not called a service yet, {@code SubtreeWatch} keeps only
+ * <li>If the application has not called a service yet, {@code NodeSelection} keeps only
  * the names of its znodes. {@code OnDemandServices} has the names of these services.</li>
  * <li>At the first request, {@code ServiceLookup} asks the {@code Directory} to read the
  * service, and waits. A service without instances is not read. So its first znode is kept

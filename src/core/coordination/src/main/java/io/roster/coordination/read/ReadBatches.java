@@ -1,4 +1,4 @@
-package io.roster.coordination;
+package io.roster.coordination.read;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,13 +21,13 @@ import org.apache.zookeeper.data.Stat;
  * @param nodes the batching state for reading node data
  * @param lists the batching state for listing children
  */
-record ReadBatches(Batcher nodes, Batcher lists) {
+public record ReadBatches(Batcher nodes, Batcher lists) {
 
 	/**
 	 * The maximum number of paths per batch. In a test with 20,000 nodes, larger batches
 	 * were not faster.
 	 */
-	static final int MAX_BATCH_SIZE = 500;
+	public static final int MAX_BATCH_SIZE = 500;
 
 	/**
 	 * The batch size until enough responses have arrived to estimate the size of nodes.
@@ -46,14 +46,14 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	 */
 	private static final int ESTIMATED_NAME_BYTES = 64;
 
-	ReadBatches() {
+	public ReadBatches() {
 		this(new Batcher(), new Batcher());
 	}
 
 	/**
 	 * Returns the size in bytes of the response to a read of the node's data.
 	 */
-	static int sizeOfNode(Stat stat) {
+	public static int sizeOfNode(Stat stat) {
 		return stat.getDataLength() + RESPONSE_OVERHEAD_BYTES;
 	}
 
@@ -61,7 +61,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	 * Estimates the total size in bytes of the names of the node's children, at
 	 * {@link #ESTIMATED_NAME_BYTES} each. The overhead of the response is not included.
 	 */
-	static int sizeOfList(Stat stat) {
+	public static int sizeOfList(Stat stat) {
 		return stat.getNumChildren() * ESTIMATED_NAME_BYTES;
 	}
 
@@ -69,7 +69,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	 * Returns the serialized size of the names in bytes, without the overhead of the
 	 * response.
 	 */
-	static int sizeOfNames(List<String> names) {
+	public static int sizeOfNames(List<String> names) {
 		return names.stream().mapToInt((name) -> name.getBytes(StandardCharsets.UTF_8).length + Integer.BYTES).sum();
 	}
 
@@ -77,7 +77,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	 * Clears the suspects and measured sizes after a complete read. From then on, large
 	 * nodes are recognized by their stat.
 	 */
-	void clearSuspects() {
+	public void clearSuspects() {
 		this.nodes.suspects.clear();
 		this.nodes.measured.clear();
 		this.nodes.overflows = 0;
@@ -89,7 +89,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 	 * connection was lost become {@linkplain #isSuspect suspects}, and are not read
 	 * together again until their sizes are known.
 	 */
-	static final class Batcher {
+	public static final class Batcher {
 
 		private final Set<String> suspects = new HashSet<>();
 
@@ -119,7 +119,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		 * negative number if it is unknown
 		 * @param buffer the maximum response size in bytes
 		 */
-		List<String> nextBatch(Collection<String> waiting, ToIntFunction<String> known, int buffer) {
+		public List<String> nextBatch(Collection<String> waiting, ToIntFunction<String> known, int buffer) {
 			List<String> batch = new ArrayList<>();
 			int limit = (this.pathsRead < INITIAL_BATCH_SIZE) ? INITIAL_BATCH_SIZE : MAX_BATCH_SIZE;
 			long remainingBytes = buffer / 2;
@@ -141,7 +141,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		 * Adds a response to the statistics from which the mean size per path is
 		 * calculated.
 		 */
-		void recordResponse(int paths, int bytes) {
+		public void recordResponse(int paths, int bytes) {
 			this.pathsRead += paths;
 			this.bytes += bytes;
 		}
@@ -153,7 +153,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		/**
 		 * Records that a lost response was larger than the buffer.
 		 */
-		void recordOverflow() {
+		public void recordOverflow() {
 			this.overflows++;
 		}
 
@@ -162,7 +162,7 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		 * failed. One overflow may come from a single large node, and is not worth a
 		 * request for every other node. After the second, any batch could overflow.
 		 */
-		boolean needsMeasuring(String path) {
+		public boolean needsMeasuring(String path) {
 			return this.overflows > 1 && !this.measured.containsKey(path);
 		}
 
@@ -170,23 +170,23 @@ record ReadBatches(Batcher nodes, Batcher lists) {
 		 * Marks the given paths as suspects, because the connection was lost while they
 		 * were being read.
 		 */
-		void markSuspects(Collection<String> batch) {
+		public void markSuspects(Collection<String> batch) {
 			this.suspects.addAll(batch);
 		}
 
-		boolean isSuspect(String path) {
+		public boolean isSuspect(String path) {
 			return this.suspects.contains(path);
 		}
 
 		/**
 		 * Records the checked response size of a path, which is then no longer a suspect.
 		 */
-		void recordSize(String path, int size) {
+		public void recordSize(String path, int size) {
 			this.measured.put(path, size);
 			this.suspects.remove(path);
 		}
 
-		int measuredSizeOr(String path, int fallback) {
+		public int measuredSizeOr(String path, int fallback) {
 			return this.measured.getOrDefault(path, fallback);
 		}
 

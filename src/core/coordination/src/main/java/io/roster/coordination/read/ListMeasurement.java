@@ -1,4 +1,4 @@
-package io.roster.coordination;
+package io.roster.coordination.read;
 
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 record ListMeasurement(Outcome outcome, int bytes) {
 
-	private static final Logger logger = LoggerFactory.getLogger(SubtreeMirror.class);
+	private static final Logger logger = LoggerFactory.getLogger(ReadLog.LOGGER_NAME);
 
 	private static final Duration TIMEOUT = Duration.ofSeconds(10);
 
