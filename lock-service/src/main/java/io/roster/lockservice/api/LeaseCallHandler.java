@@ -13,9 +13,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.GracefulLifecycle;
-import io.roster.http.stream.OpenRequestLimit;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.Claim;
@@ -29,6 +27,7 @@ import io.roster.locks.api.MultiAcquireFields;
 import io.roster.locks.api.MultiLease;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.LockServiceProperties;
+import io.roster.lockservice.admission.AcquireAdmission;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -58,9 +57,7 @@ class LeaseCallHandler extends GracefulLifecycle {
 
 	private final ZooKeeperLocks locks;
 
-	private final OpenRequestLimit openRequests;
-
-	private final PauseGate pauseGate;
+	private final AcquireAdmission admission;
 
 	private final LockProblems problems;
 
@@ -161,7 +158,7 @@ class LeaseCallHandler extends GracefulLifecycle {
 	}
 
 	private PendingCall acquire(AcquireRequest request, boolean multiLock, Requester requester) {
-		CompletableFuture<AcquireResult> outcome = this.pauseGate.pass(() -> acquireWithinLimit(request));
+		CompletableFuture<AcquireResult> outcome = this.admission.acquire(request);
 		CompletableFuture<LockApiResponse> answered = outcome
 			.thenApply((result) -> LeaseResultMapper.forAcquire(result, requester::conceal))
 			.exceptionallyCompose((failure) -> {
@@ -189,32 +186,6 @@ class LeaseCallHandler extends GracefulLifecycle {
 		return this.locks.find(request.claim())
 			.exceptionally((failure) -> new FindResult.Gone())
 			.thenApply(LeaseResultMapper::forInterruptedWait);
-	}
-
-	private CompletableFuture<AcquireResult> acquireWithinLimit(AcquireRequest request) {
-		if (request.maxWait().isZero()) {
-			return this.locks.acquire(request);
-		}
-		try {
-			return this.openRequests.admit(request.principal(), () -> this.locks.acquire(request));
-		}
-		catch (ProblemException limitExceeded) {
-			return acquireIfFree(request, limitExceeded);
-		}
-	}
-
-	private CompletableFuture<AcquireResult> acquireIfFree(AcquireRequest request, ProblemException limitExceeded) {
-		CompletableFuture<AcquireResult> attempt = this.locks.acquireIfFree(request);
-		CompletableFuture<AcquireResult> outcome = attempt.thenApply((result) -> {
-			if (result instanceof AcquireResult.Refused || result instanceof AcquireResult.Waiting) {
-				throw limitExceeded;
-			}
-			return result;
-		});
-		// Propagate a cancellation, because a disconnected client no longer needs the
-		// locks.
-		CompletableFuture<?> unused = outcome.whenComplete((result, failure) -> attempt.cancel(false));
-		return outcome;
 	}
 
 	/**

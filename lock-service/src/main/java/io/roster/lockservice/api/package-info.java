@@ -1,7 +1,8 @@
 /**
  * The REST API below {@code /api/v1}. This package parses requests, passes them to
  * {@link io.roster.locks.replica.ZooKeeperLocks}, and sends the responses. It makes no
- * decisions about locks.
+ * decisions about locks, and leaves the admission of acquire calls to
+ * {@code io.roster.lockservice.admission}.
  * <p>
  * <b>A client acquires a lock.</b> If the lock is free, this takes two steps: creating a
  * node in the queue of the lock, and granting the lock. A lease has a node in each of its
@@ -10,9 +11,13 @@
  * <ol>
  * <li>{@code LeaseCallFilter} receives the {@code PUT}, or {@code CallConnection}
  * receives the same call over a WebSocket. {@code LeaseRoute} parses the method and the
- * path, and {@code LeaseCallHandler} passes the call to {@code ZooKeeperLocks.acquire}. A
+ * path, and {@code LeaseCallHandler} passes the call to {@code AcquireAdmission}. A
  * request that the filter does not handle reaches {@code LeaseCallHandler} through
  * {@code LeaseController}.</li>
+ * <li>{@code AcquireAdmission} usually calls {@code ZooKeeperLocks.acquire} at once. Just
+ * after a long pause of the process, {@code PauseGate} first delays the call, because its
+ * client may have left. A call that may wait counts towards the {@code OpenRequestLimit}.
+ * Above that limit, {@code ZooKeeperLocks.acquireIfFree} grants only a free lock.</li>
  * <li>{@code ZooKeeperLocks} validates the request, and submits it to the
  * {@code LeaseDriver} as a {@code PendingRequest}. The {@code LeaseDriver} passes it to
  * the {@code ReplicaState}, which adds it to the {@code TrackedLease} with the same lease

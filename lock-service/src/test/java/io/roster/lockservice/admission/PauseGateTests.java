@@ -1,4 +1,4 @@
-package io.roster.lockservice.api;
+package io.roster.lockservice.admission;
 
 import java.time.Duration;
 import java.util.ArrayList;
