@@ -217,7 +217,7 @@ final class StepAsideRule {
 
 	}
 
-	/** What the replicas have found about an address in the sample. */
+	/** The replicas' results for one address in the sample. */
 	private static final class Evidence {
 
 		private long confirmedAt;

@@ -19,7 +19,7 @@ import org.springframework.web.client.RestClient;
 @RestController
 class RentalController {
 
-	/** So many calls at once make the lock client and Reactor start more threads. */
+	/** Eight concurrent calls make the lock client and Reactor start more threads. */
 	private static final int BIKES = 8;
 
 	private final RideProperties ride;

@@ -10,7 +10,7 @@ import org.springframework.context.ApplicationListener;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 
-/** What the application must add to plain Spring Cloud ZooKeeper in some shapes. */
+/** The beans that plain Spring Cloud ZooKeeper lacks in some shapes. */
 @Configuration(proxyBeanMethods = false)
 @ConditionalOnMissingClass(LockListeners.LOCK_CLIENT)
 class WithoutRoster {
