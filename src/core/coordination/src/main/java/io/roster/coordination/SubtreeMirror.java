@@ -284,12 +284,10 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 	}
 
 	@Override
-	public void runIfCurrent(Watch source, Runnable step) {
+	public void runLocked(Watch source, Runnable step) {
 		this.lock.lock();
 		try {
-			if (this.watch == source) {
-				step.run();
-			}
+			step.run();
 		}
 		catch (RuntimeException | Error ex) {
 			logger.error("The mirror of {} could not apply a change, and reads everything again", this.root, ex);

@@ -132,6 +132,10 @@ abstract class Watch implements WatchRequests.Sender {
 		return this.state.get() == State.IN_SYNC;
 	}
 
+	private boolean hasEnded() {
+		return this.state.get() == State.ENDED;
+	}
+
 	final ZooKeeper handle() {
 		return this.handle;
 	}
@@ -161,7 +165,7 @@ abstract class Watch implements WatchRequests.Sender {
 		Runnable runUnlocked = () -> this.requests.runUnlockedAfterEvents(step);
 		this.requests.runUnlockedAfterEvents(() -> {
 			runUnlessEnded(() -> runAfterQueuedChanges(runUnlocked));
-			if (this.state.get() == State.ENDED) {
+			if (hasEnded()) {
 				runUnlocked.run();
 			}
 		});
@@ -222,7 +226,11 @@ abstract class Watch implements WatchRequests.Sender {
 
 	@Override
 	public final void runUnlessEnded(Runnable step) {
-		this.owner.runIfCurrent(this, step);
+		this.owner.runLocked(this, () -> {
+			if (!hasEnded()) {
+				step.run();
+			}
+		});
 	}
 
 	@Override
@@ -308,9 +316,10 @@ abstract class Watch implements WatchRequests.Sender {
 		Watcher watcherFor(ZooKeeper handle);
 
 		/**
-		 * Runs a step under the mirror's lock, unless the watch has ended.
+		 * Runs a step under the mirror's lock. If the step throws an exception, the owner
+		 * ends the watch.
 		 */
-		void runIfCurrent(Watch source, Runnable step);
+		void runLocked(Watch source, Runnable step);
 
 		/**
 		 * Reports that the first read has succeeded, before its result is published.
