@@ -3,6 +3,7 @@ package io.roster.discovery.spring.proxy;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
+import java.util.Arrays;
 import java.util.stream.Stream;
 
 import org.aopalliance.intercept.MethodInterceptor;
@@ -84,15 +85,21 @@ public final class SubclassProxies {
 		if (!canExtend(type) || hasFinalMethod(type)) {
 			return decorator;
 		}
+		Method[] contractMethods = contract.getMethods();
 		Object proxy = create(target, (call) -> {
-			Method called = call.getMethod();
-			Method decorated = ClassUtils.getMethodIfAvailable(contract, called.getName(), called.getParameterTypes());
-			if (decorated == null) {
-				return otherMethods.invoke(call);
+			for (Method decorated : contractMethods) {
+				if (hasSameSignature(decorated, call.getMethod())) {
+					return AopUtils.invokeJoinpointUsingReflection(decorator, decorated, call.getArguments());
+				}
 			}
-			return AopUtils.invokeJoinpointUsingReflection(decorator, decorated, call.getArguments());
+			return otherMethods.invoke(call);
 		});
 		return contract.cast(proxy);
+	}
+
+	private static boolean hasSameSignature(Method first, Method second) {
+		return first.getName().equals(second.getName())
+				&& Arrays.equals(first.getParameterTypes(), second.getParameterTypes());
 	}
 
 	/** A final method would run on the proxy, whose fields are not initialized. */
