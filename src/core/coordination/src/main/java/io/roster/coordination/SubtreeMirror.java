@@ -199,6 +199,9 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 		}
 		this.closed = true;
 		Watch last = this.watch;
+		if (last != null) {
+			last.cancel();
+		}
 		this.watch = null;
 		this.listeners.clear();
 		this.owner.onClosed(this);
@@ -245,6 +248,7 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 		next.start();
 		if (this.closed) {
 			// A concurrent close() may have found no watch to remove.
+			next.cancel();
 			this.watch = null;
 			next.remove(this.owner::mayWatch);
 		}

@@ -254,8 +254,14 @@ abstract class Watch implements WatchRequests.Sender {
 	}
 
 	/**
-	 * Ends this watch, and removes it from the handle if that is connected. Does not
-	 * require the lock.
+	 * Ends this watch because its mirror is closed. Does not require the lock.
+	 */
+	final void cancel() {
+		this.state.set(State.ENDED);
+	}
+
+	/**
+	 * Removes this watch from the handle if that is connected. Does not require the lock.
 	 * <p>
 	 * A server can only remove a watch for all of the client's watchers of a path. So if
 	 * other watchers may exist, only this watcher is removed from the client. The
@@ -263,7 +269,6 @@ abstract class Watch implements WatchRequests.Sender {
 	 * @param isWatchedByOthers tests whether a path may have other watchers
 	 */
 	final void remove(Predicate<String> isWatchedByOthers) {
-		this.state.set(State.ENDED);
 		if (!this.handle.getState().isConnected()) {
 			return;
 		}
