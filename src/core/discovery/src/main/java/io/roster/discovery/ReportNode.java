@@ -26,7 +26,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
  * <p>
  * The parent znode is created by registry-server, because an application could give it an
  * ACL that locks out other applications. While the parent is missing or not writable for
- * this application, the report is silently skipped.
+ * this application, the report is silently skipped. If an ACL or a quota refuses the
+ * report, the write is repeated every five minutes.
  * <p>
  * This class is thread-safe and non-blocking. For internal use only.
  */

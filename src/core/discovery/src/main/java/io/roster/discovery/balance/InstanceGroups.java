@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * The caller's zone is not preferred while all of its instances fail repeatedly and
  * another instance does not. Without requests to other zones, the {@link Ejector} would
  * have nothing to compare them with.
+ * <p>
+ * If all zones fail alike, a part of the requests leaves the zone, too.
  *
  * @param <T> the type of an instance
  */

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * weight, as the others that answer without errors. A busy instance skips its turn while
  * the schedule allows it. So a slow instance can lose all its requests if it is one of
  * four or more.
+ * <p>
+ * The slower of two instances keeps at least a third of the requests. An instance that
+ * has stopped answering skips all its turns after 3 s, while others answer.
  *
  * @param <T> the type of an instance
  */

@@ -27,6 +27,9 @@ import org.springframework.cloud.client.ServiceInstance;
  * Publishes this application's call report to ZooKeeper. Every three seconds, the
  * {@link CalledServices} are compared with the current instance lists, and the report is
  * written if it has changed significantly.
+ * <p>
+ * A failing instance, or a service without instances, is reported until it recovers, or
+ * until a minute after the last failed request.
  */
 final class CallReportPublisher implements SmartInitializingSingleton, AutoCloseable {
 

@@ -6,6 +6,10 @@ import io.roster.discovery.spring.calls.RecentResults.Sum;
  * Tracks the failure rate that is reported for one service. Each change of the reported
  * rate costs a write, so isolated events and random variation are ignored. Thread-safe.
  * All times are in nanoseconds.
+ * <p>
+ * With two requests a second, {@code roster status} shows a clear failure or a recovery
+ * within about 15 s. Fewer requests, or a rate near the threshold of the alert, take
+ * longer.
  */
 final class FailureRateTracker {
 

@@ -95,6 +95,17 @@ class OwnInstanceDataTests {
 		}
 	}
 
+	@Test
+	void publishedPortsReplaceThoseOfTheContainer() {
+		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "published",
+				"management.server.port=0", "spring.cloud.zookeeper.discovery.instance-port=18080",
+				"spring.cloud.zookeeper.discovery.metadata.management.port=19090")) {
+			await().until(() -> instances("published").size() == 1);
+			assertThat(instances("published").get(0).port()).isEqualTo(18080);
+			assertThat(instances("published").get(0).metadata()).containsEntry("management.port", "19090");
+		}
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "slash, server.servlet.context-path=/shop/, spring.mvc.servlet.path=/api/, /shop/api/actuator/health",
 			"relative, management.server.port=0, management.server.base-path=admin/, /admin/actuator/health",

@@ -28,6 +28,9 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
  * <p>
  * Such a client may send a request for each lookup, so it is queried at most once a
  * second, on a separate thread. If a query fails, the last result remains in use.
+ * <p>
+ * Lookups that are less than a second apart share a result, which can delay a change in
+ * the other registry by 2 s.
  */
 public final class OtherRegistries {
 

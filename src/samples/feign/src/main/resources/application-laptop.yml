@@ -1,0 +1,5 @@
+spring:
+  cloud:
+    zookeeper:
+      discovery:
+        register: false
