@@ -48,7 +48,7 @@ class PagesIT {
 
 	private static final PageCommands PASSWORDS = PageCommands.read("kubernetes-passwords.md");
 
-	private static final PageCommands OPERATE = PageCommands.read("operate.md");
+	private static final PageCommands DAILY_WORK = PageCommands.read("daily-work.md");
 
 	private static final PageCommands SET_UP = PageCommands.read("set-up-command.md");
 
@@ -241,8 +241,9 @@ class PagesIT {
 	void aLockIsTakenAwayFromAHolderThatHangs() {
 		Access access = Access.of(this.cluster);
 		assertThat(access.acquire(access.key("client"), "cluster-test-hangs", "10m")).isEqualTo(200);
+		String heading = "Remove a lock whose holder hangs";
 		String commands = String.join("\n", SET_UP.block("On Kubernetes", "ROSTER_KEY"),
-				OPERATE.block("RosterLongWaits", "roster locks"), OPERATE.block("RosterLongWaits", "--force"));
+				DAILY_WORK.block(heading, "roster locks"), DAILY_WORK.block(heading, "--force"));
 		assertThat(this.operator.run(commands.replace("NAME", "cluster-test-hangs"))).containsSubsequence("HOLDER",
 				"cluster-test-hangs", "holds", "test: REVOKED", "test: RELEASED");
 	}

@@ -24,6 +24,9 @@ import org.springframework.dao.ConcurrencyFailureException;
  * Hibernate's refresh that could lose data: it cascades to other entities, and it
  * replaces embeddables, collections and other mutable values to which the application may
  * still hold references.
+ * <p>
+ * A refresh is needed for an outdated collection, and for an entity whose columns cannot
+ * simply be copied, such as one with a {@code Blob}.
  */
 final class EntityRefresh {
 

@@ -12,7 +12,9 @@ import org.springframework.util.ClassUtils;
 
 /**
  * Distinguishes functions, such as runners and listeners, from values. A function offers
- * only the method of a {@link FunctionalInterface}.
+ * only the method of a {@link FunctionalInterface}. A class that implements the interface
+ * counts if the method returns nothing, and the class has no other public method. Values
+ * such as a {@code Comparator} or a {@code Closeable} do not count.
  */
 final class FunctionTypes {
 

@@ -19,6 +19,10 @@ import org.springframework.util.function.SingletonSupplier;
  * Detects whether a call comes from a scheduled task by searching the call stack. The
  * search is expensive, so it is limited to the first calls of a method if only a warning
  * depends on the result. This class is thread-safe.
+ * <p>
+ * The warning is therefore missing if other code has often called the method before. It
+ * is also missing for a task that is submitted directly to a scheduler, or that calls
+ * from another thread.
  */
 final class TaskDetector {
 
