@@ -57,7 +57,9 @@ if (otherVersions) {
     def settings = new File(basedir, 'target/lock-client/config-client/src/main/resources/application.yml')
     settings.text = settings.text.replace('enabled: true', 'enabled: false')
     // TestConfig needs the starter. WrittenValueTests stays.
-    assert new File(basedir, 'target/lock-client/config-client/src/test/java/com/example/trips/RidePropertiesTests.java').delete()
+    ['RidePropertiesTests', 'PushedValuesTests'].each {
+        assert new File(basedir, "target/lock-client/config-client/src/test/java/com/example/trips/${it}.java").delete()
+    }
 }
 
 // An application that has ZooKeeper without Roster, and only its tests use Roster. See postbuild.groovy.

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The values and history records of an application and all its profiles, at one moment.
- * No record stores a step: the records that one transaction has created are one step.
+ * No record stores a step: the records that one transaction has created are one step. A
+ * step is listed while one of its records exists.
  */
 final class ApplicationHistory {
 

@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Plans the edits that give an application and all its profiles the values that they had
  * after a step. A rollback exists only if the history proves each of these values.
+ * <p>
+ * Another program leaves a gap if it deletes a value at an unknown time, or writes a
+ * value more often than the history shows. A step with a single value can look like a
+ * restored one after it has left the change log, which keeps 1,000 changes.
  */
 final class Rollback {
 

@@ -12,7 +12,8 @@ import io.roster.registry.shared.problem.Problem;
 
 /**
  * Plans the edits that reverse one step. An undo exists only if the history proves what
- * the whole step was, and if none of its properties was written since.
+ * the whole step was, and if none of its properties was written since. A step that has
+ * only deleted values must also be in the change log, which keeps 1,000 changes.
  */
 final class Undo {
 

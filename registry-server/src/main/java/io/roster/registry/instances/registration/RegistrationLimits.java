@@ -36,7 +36,9 @@ import org.springframework.util.unit.DataSize;
  * Reserve copies, which are instances imported from another data centre, have a separate
  * quota of the same size. They share the lists of znode names with the local instances.
  * As a list grows, new copies are rejected first, and then existing copies are withdrawn.
- * Only if that fails are local instances rejected because of the copies.
+ * Only if that fails are local instances rejected because of the copies. By default,
+ * these three steps begin at 800, 896 and 992 KB. A {@code max-names} above 896 KB moves
+ * all three: with 1,000 KB, they begin at 904, 1,000 and 1,096 KB.
  * <p>
  * The usage consists of the registrations in this replica's mirrors and its pending
  * writes, so several replicas together may slightly exceed a limit. This class is

@@ -31,6 +31,19 @@ import org.springframework.boot.context.properties.bind.Binder;
  * the running instances must have refused the transaction, too. While no instance runs, a
  * typo in a value that was good before is sufficient, unless the fallback is
  * {@code confirmed}.
+ * <p>
+ * A typo is a value that violates its type or a standard constraint. An exception from
+ * the application's own code is not a typo. Nor is a value that is encrypted or has a
+ * placeholder, even with a default, because its result depends on the instance.
+ * <p>
+ * The running instances confirm a refusal if at least one refuses the transaction, and
+ * all others report the bad value as unread or overridden. Only the instances of the same
+ * application and lane count or, if the lane is empty, the instances without a lane. A
+ * parent context counts as a running instance while its child starts.
+ * <p>
+ * A single value with a placeholder that replaces a stored value needs no confirmation.
+ * But if a running instance uses that value, the start fails: the value works there, so
+ * the starting instance probably lacks a variable.
  */
 public final class FallbackRule {
 
