@@ -22,11 +22,11 @@ import org.springframework.util.FileSystemUtils;
  * {@code snapshot}, {@code change}, {@code fanout}, {@code memory}, {@code propagation},
  * {@code grpc}, {@code registry}, {@code reserve}, {@code console}, {@code eureka},
  * {@code eureka-start}, {@code eureka-kill}, {@code fleet}, {@code callers},
- * {@code idle}, {@code scale}, {@code scale-change}, {@code call}, {@code sick},
- * {@code reports}, {@code mutex}, {@code leader}, {@code waiters}, {@code start},
- * {@code single}, {@code application}, {@code distant-lock}, {@code distant-start} and
- * {@code tls}, {@code discovery} being those before {@code console}, and
- * {@code -Dbenchmark.members=1} or {@code 3}.
+ * {@code idle}, {@code scale}, {@code scale-change}, {@code sizes}, {@code call},
+ * {@code sick}, {@code reports}, {@code mutex}, {@code leader}, {@code waiters},
+ * {@code start}, {@code single}, {@code application}, {@code distant-lock},
+ * {@code distant-start} and {@code tls}, {@code discovery} being those before
+ * {@code console}, and {@code -Dbenchmark.members=1} or {@code 3}.
  * <p>
  * The {@link Factor} enlarges {@code balancer}, {@code fanout}, {@code propagation},
  * {@code grpc}, {@code registry}, {@code console}, {@code sick}, {@code mutex},
@@ -37,7 +37,7 @@ public final class Benchmarks {
 	private static final Map<String, Part> PARTS = new LinkedHashMap<>();
 
 	private static final Set<String> NOT_OF_DISCOVERY = Set.of("console", "eureka", "eureka-start", "eureka-kill",
-			"fleet", "callers", "idle", "scale", "scale-change", "call", "sick", "reports", "mutex", "leader",
+			"fleet", "callers", "idle", "scale", "scale-change", "sizes", "call", "sick", "reports", "mutex", "leader",
 			"waiters", "start", "single", "application", "distant-lock", "distant-start", "tls");
 
 	static {
@@ -67,6 +67,7 @@ public final class Benchmarks {
 		PARTS.put("scale", Benchmarks::scale);
 		PARTS.put("scale-change", (target, report) -> ScaleBenchmark.runChanges(target.stopMembers().size(),
 				target.folder().resolve("scale"), report));
+		PARTS.put("sizes", (target, report) -> SizesBenchmark.run(target.folder(), report));
 		PARTS.put("call", (target, report) -> new CallBenchmark(target.connectString(), target.folder(), report).run());
 		PARTS.put("sick", (target, report) -> new SickBenchmark(target.connectString(), target.folder(), report).run());
 		PARTS.put("reports", (target, report) -> ReportsBenchmark.run(target.connectString(), target.folder(), report));
@@ -106,6 +107,7 @@ public final class Benchmarks {
 			chosen.remove("application");
 			chosen.remove("start");
 			chosen.remove("distant-start");
+			chosen.remove("sizes");
 			chosen.remove("call");
 			chosen.remove("sick");
 		}

@@ -9,7 +9,8 @@ import io.roster.ensemble.status.MemberAddress;
 
 /**
  * Starts a {@link ConfiguredApplication} with Roster's starter and with plain Spring
- * Cloud ZooKeeper, in turns. Both read the same znodes over the same {@link Network}.
+ * Cloud ZooKeeper, in turns. Both read the same znodes over the same {@link Network}. The
+ * application has no web server, does not register, and uses only Java's first compiler.
  */
 final class DistantStartBenchmark {
 

@@ -10,7 +10,8 @@ import io.roster.acceptance.RunningApplication;
 /**
  * Measures an application that takes five locks a second, beside Curator. The clients and
  * lock-service run in new JVMs, and are measured at two ages. The time of the first lock
- * includes creating the client and connecting.
+ * includes creating the client and connecting. At each age, the contenders alternate for
+ * 100 pairs. The pairs between the two ages run at full speed.
  */
 final class LightLoadBenchmark {
 

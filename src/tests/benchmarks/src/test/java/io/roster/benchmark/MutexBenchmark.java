@@ -21,7 +21,10 @@ import org.jspecify.annotations.Nullable;
  * {@code LockClient}, and plain HTTP with a connection for each client, against Curator's
  * {@code InterProcessMutex} on the same ensemble, and against the locks of etcd. Each
  * load runs in a process of its own. After the {@link WarmUp}, the processes take turns
- * in many short rounds, so that a slow minute of the machine slows all of them.
+ * in many short rounds, so that a slow minute of the machine slows all of them. A round
+ * includes the start and the end of its clients. Without
+ * {@code -Dbenchmark.mutex.short=true}, the part also measures holds of 5 ms, a fixed
+ * rate, a semaphore, and nginx.
  * <p>
  * The HTTP clients send the headers of different libraries, but use none: they write to a
  * socket. So they need less processor time than an application, and than

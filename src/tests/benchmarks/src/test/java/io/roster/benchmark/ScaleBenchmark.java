@@ -1,6 +1,5 @@
 package io.roster.benchmark;
 
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -10,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
@@ -24,9 +22,7 @@ import io.roster.acceptance.RunningApplication;
 import io.roster.coordination.Coordination;
 import io.roster.discovery.ReportNode;
 import org.apache.curator.utils.ZKPaths;
-import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
-import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import tools.jackson.databind.JsonNode;
 
@@ -194,7 +190,7 @@ final class ScaleBenchmark {
 	}
 
 	/** Waits until the history has stored and trimmed the events of the registrations. */
-	private static void awaitHistory(Coordination own) {
+	static void awaitHistory(Coordination own) {
 		AtomicLong lastWrite = new AtomicLong();
 		await().atMost(BOUND).during(Duration.ofSeconds(3)).ignoreExceptions().until(() -> {
 			long write = own.client().checkExists().forPath("/roster/events").getPzxid();
@@ -305,26 +301,7 @@ final class ScaleBenchmark {
 	}
 
 	private static List<Op> znodes(int number) {
-		String service = service(number);
-		String caller = "{\"application\":\"" + service + "\",\"instance\":\"10.0." + (number >> 8 & 255) + "."
-				+ (number & 255) + ":8790\",";
-		String calls = IntStream.rangeClosed(1, 3)
-			.mapToObj((step) -> "{\"service\":\"" + service(number + step)
-					+ "\",\"instances\":5,\"ejected\":[],\"failing\":[]}")
-			.collect(Collectors.joining(",", "\"calls\":[", "]}"));
-		String values = "\"revision\":\"1\",\"evidence\":true,\"publicReasons\":true,\"contexts\":[\"/config/application\",\"/config/"
-				+ service + "\"]}";
-		return List.of(create("/services/" + service + "/" + UUID.randomUUID(), Fixtures.data(service, number, 0)),
-				report(caller + calls), report(caller + values));
-	}
-
-	private static Op report(String json) {
-		String name = UUID.randomUUID() + "-1";
-		return create(ReportNode.ROOT + "/" + name.charAt(0) + "/" + name, json.getBytes(StandardCharsets.UTF_8));
-	}
-
-	private static Op create(String path, byte[] data) {
-		return Op.create(path, data, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+		return InstanceZnodes.create(number, ScaleBenchmark::service);
 	}
 
 	private static String service(int number) {

@@ -1,6 +1,7 @@
 package io.roster.benchmark;
 
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
@@ -58,7 +59,8 @@ final class SimulatedCallers {
 	private void start(List<MemberAddress> members, int first, int end) throws IOException {
 		Callers all = new Callers(first, end, SimulatedCallers::called);
 		for (int i = first; i < end; i++) {
-			SocketChannel channel = SocketChannel.open(members.get(i % members.size()).resolve());
+			SocketChannel channel = SocketChannel.open().bind(addressOf(i));
+			channel.connect(members.get(i % members.size()).resolve());
 			SimulatedCaller caller = new SimulatedCaller(channel, called(i), all, () -> {
 				this.ready++;
 				if (this.ready == end - first) {
@@ -69,6 +71,14 @@ final class SimulatedCallers {
 			channel.register(this.selector, SelectionKey.OP_READ, caller);
 			this.callers.add(caller);
 		}
+	}
+
+	/**
+	 * Returns a loopback address that 50 callers share, because {@code roster.jar}
+	 * accepts 60 connections from one address. Only Linux has these addresses.
+	 */
+	private static InetSocketAddress addressOf(int caller) {
+		return new InetSocketAddress("127.0.1." + (1 + caller / 50), 0);
 	}
 
 	/** Reads what comes, and pings for one caller after the other. */
