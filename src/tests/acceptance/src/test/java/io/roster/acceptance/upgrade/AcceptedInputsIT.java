@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** This build's server accepts what the servers of all releases accept. */
 @Tag("upgrade")
+@Tag("compatibility")
 class AcceptedInputsIT {
 
 	@TempDir

@@ -36,6 +36,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * this build's.
  */
 @Tag("upgrade")
+@Tag("compatibility")
 class ApiCompatibilityIT {
 
 	/** The packages that src/docs/reference/compatibility.md declares public. */

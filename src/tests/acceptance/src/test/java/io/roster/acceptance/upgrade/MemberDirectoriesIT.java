@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build opens the data directories of the embedded members of each release. */
 @Tag("upgrade")
+@Tag("compatibility")
 class MemberDirectoriesIT {
 
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)

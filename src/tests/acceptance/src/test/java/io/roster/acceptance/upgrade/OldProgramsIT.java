@@ -22,6 +22,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * libraries.
  */
 @Tag("upgrade")
+@Tag("compatibility")
 class OldProgramsIT {
 
 	/** Where src/samples installs this build's libraries. */

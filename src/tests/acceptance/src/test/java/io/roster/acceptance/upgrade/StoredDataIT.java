@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** This build opens everything that was stored with any release. */
 @Tag("upgrade")
+@Tag("compatibility")
 class StoredDataIT {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
