@@ -16,13 +16,13 @@ function slugify(heading) {
   return heading.trim().toLowerCase().replace(/[^\p{L}\p{M}\p{N}_\- ]/gu, '').replaceAll(' ', '-')
 }
 
-/** The groups and pages of the sidebar are those of the page src/docs/README.md, in its order. */
+/** The groups and pages of the sidebar are those of the page src/docs/README.md, in its order. Links to sections are left out. */
 function sidebar() {
   const index = readFileSync(join(repository, 'src/docs/README.md'), 'utf8')
   return index.split(/^## /m).slice(1).map((section) => ({
     text: section.match(/^[^:\n]*/)[0],
     items: [...section.matchAll(/\[([^\]]+)\]\(([^)#]+)\.md\)/g)].map(([, text, page]) => ({ text, link: `/${page}` })),
-  }))
+  })).filter(({ items }) => items.length > 0)
 }
 
 /** ./mvnw -Pdocs writes the Javadoc of each library here. */
