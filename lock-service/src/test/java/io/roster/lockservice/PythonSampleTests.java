@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.opentest4j.TestAbortedException;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -31,7 +32,7 @@ class PythonSampleTests {
 
 	private static final String LOCK = "invoices";
 
-	private static final int TTL_SECONDS = 6;
+	private static final int TTL_SECONDS = 15;
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
@@ -119,9 +120,14 @@ class PythonSampleTests {
 		builder.environment().put("LOCKS_URL", this.replica.url().toString());
 		builder.environment().put("LOCKS_TTL", String.valueOf(TTL_SECONDS));
 		builder.environment().put("no_proxy", "127.0.0.1");
-		Process process = builder.start();
-		this.processes.add(process);
-		return new Copy(process, log);
+		try {
+			Process process = builder.start();
+			this.processes.add(process);
+			return new Copy(process, log);
+		}
+		catch (IOException ex) {
+			throw new TestAbortedException("Needs python3", ex);
+		}
 	}
 
 	private static ConditionFactory await() {

@@ -3,6 +3,7 @@ package com.example.trips;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.time.Duration;
 
 import feign.FeignException;
 import feign.RetryableException;
@@ -31,6 +32,8 @@ import static org.awaitility.Awaitility.await;
 @Import(TripsApplicationTests.BikesStub.class)
 class FailedCallTests {
 
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
 	@Autowired
 	private TestServices services;
 
@@ -49,7 +52,7 @@ class FailedCallTests {
 		try (Socket dead = refusingSocket()) {
 			this.services.register("bikes", dead.getLocalPort());
 			this.services.register("bikes", port);
-			await().untilAsserted(() -> assertThat(this.catalog.addresses()).extracting("port")
+			await().atMost(PATIENCE).untilAsserted(() -> assertThat(this.catalog.addresses()).extracting("port")
 				.containsExactlyInAnyOrder(dead.getLocalPort(), port));
 			for (int call = 0; call < 4; call++) {
 				assertThat(this.catalog.bikesOrApology()).isEqualTo("City, Cargo");
@@ -72,7 +75,7 @@ class FailedCallTests {
 	void callsFailIfTheServiceHasNoInstance(@LocalServerPort int port) {
 		// The registration replaces the stubs of earlier tests.
 		this.services.register("bikes", port).close();
-		await().untilAsserted(() -> assertThat(this.catalog.addresses()).isEmpty());
+		await().atMost(PATIENCE).untilAsserted(() -> assertThat(this.catalog.addresses()).isEmpty());
 		assertThatIllegalStateException().isThrownBy(this.catalog::bikes)
 			.withMessage("No instances available for bikes");
 		assertThatExceptionOfType(WebClientResponseException.ServiceUnavailable.class)

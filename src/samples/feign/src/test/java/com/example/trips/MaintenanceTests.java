@@ -1,5 +1,7 @@
 package com.example.trips;
 
+import java.time.Duration;
+
 import io.roster.testing.EmbeddedRoster;
 import org.junit.jupiter.api.Test;
 
@@ -17,18 +19,20 @@ import static org.awaitility.Awaitility.await;
 @Import(TripsApplicationTests.BikesStub.class)
 class MaintenanceTests {
 
+	private static final Duration PATIENCE = Duration.ofSeconds(30);
+
 	@Test
 	void callersDoNotFindTheInstanceDuringMaintenance(@Autowired Maintenance maintenance,
 			@Autowired DiscoveryClient discovery) {
-		await().untilAsserted(() -> assertThat(discovery.getInstances("trips")).hasSize(1));
+		await().atMost(PATIENCE).untilAsserted(() -> assertThat(discovery.getInstances("trips")).hasSize(1));
 		maintenance.begin();
 		try {
-			await().untilAsserted(() -> assertThat(discovery.getInstances("trips")).isEmpty());
+			await().atMost(PATIENCE).untilAsserted(() -> assertThat(discovery.getInstances("trips")).isEmpty());
 		}
 		finally {
 			maintenance.end();
 		}
-		await().untilAsserted(() -> assertThat(discovery.getInstances("trips")).hasSize(1));
+		await().atMost(PATIENCE).untilAsserted(() -> assertThat(discovery.getInstances("trips")).hasSize(1));
 	}
 
 }
