@@ -82,7 +82,7 @@ class ConfigStepsIT {
 			assertThat(search(console)).hasValue("redis2");
 
 			search(console).fill("(a+b");
-			assertThat(console.main().locator("mark")).hasText("(a+b");
+			assertThat(console.main().locator("mark")).hasText(new String[] { "(a+b" });
 			search(console).fill("nowhere");
 			assertThat(console.text("No application name, property or value contains “nowhere”.")).isVisible();
 			search(console).clear();

@@ -216,6 +216,7 @@ class NightIT {
 			}
 			console.show("services/" + Night.FLAPPING);
 			assertThat(console.main().getByText(Pattern.compile("反复上下线：自 .+ 起下线 \\d+ 次"))).isVisible();
+			console.main().locator("button.row-control").first().click();
 			assertThat(console.button("摘除流量").first()).isVisible();
 		}
 	}
