@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Random;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 
 import ch.qos.logback.classic.Logger;
@@ -18,6 +19,7 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.registration.Registration;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.Loggers;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -25,7 +27,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
-import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -98,8 +99,9 @@ class DirectoryTests {
 
 	@Test
 	void anOversizedInstanceIsNamedInOneWarning() throws Exception {
-		Logger logger = (Logger) LoggerFactory.getLogger(IndexBuilder.class);
+		Logger logger = Loggers.of(IndexBuilder.class);
 		ListAppender<ILoggingEvent> logged = new ListAppender<>();
+		logged.list = new CopyOnWriteArrayList<>();
 		logged.start();
 		logger.addAppender(logged);
 		try {
@@ -111,7 +113,9 @@ class DirectoryTests {
 			this.client.setData().forPath(path, new byte[1_100_001]);
 			await().atMost(Application.BOUND)
 				.until(() -> !this.application.directory.instances("large").revision().equals(revision));
+			// Tests that run at the same time log here, too.
 			assertThat(logged.list).map(ILoggingEvent::getFormattedMessage)
+				.filteredOn((line) -> line.contains(this.root))
 				.singleElement()
 				.asString()
 				.contains(path, "1100000 bytes", "jute.maxbuffer");
