@@ -120,6 +120,7 @@ class ConfigRepositoryTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPropertyThatSelectsFilesGetsAWarning() throws Exception {
 		assertThat(diff("groups", Map.of("groups.yml", "spring.profiles.include: [db]"), false).body())
 			.contains("selects no files or profiles");

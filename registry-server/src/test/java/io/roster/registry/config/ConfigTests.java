@@ -18,6 +18,7 @@ import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -244,6 +245,7 @@ class ConfigTests extends AbstractServerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@CsvSource(delimiter = '|',
 			value = { "ride:\\n  price: 2.75\\n | ride.price",
 					"# prices\\n---\\nride.price: 2.75\\nride.open: true | ride.price",

@@ -256,6 +256,7 @@ class ConsulTests extends AbstractServerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@CsvSource({ "GET, /v1/kv/config/app, 501", "PUT, /v1/session/create, 501", "PUT, /v1/kv/locks/a?acquire=x, 501",
 			"GET, /v1/agent/check/pass/x, 405", "GET, /v1/health/service/x?filter=Service.Port==1, 400",
 			"GET, /v1/agent/services?filter=Service==x, 400", "GET, /v1/agent/checks?filter=Status==critical, 400",
@@ -270,6 +271,7 @@ class ConsulTests extends AbstractServerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(strings = { "", "[]", "no JSON", "{}", "{\"Name\":\"a/b\"}",
 			"{\"Name\":\"x\",\"Meta\":{\"k\":\"\\ud800\"}}", "{\"Name\":\"x\",\"Port\":70000}",
 			"{\"Name\":\"x\",\"Port\":\"http\"}", "{\"Name\":\"x\",\"Address\":\"a b\"}",
@@ -309,6 +311,7 @@ class ConsulTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void clientsWithOtherTagsGetOtherEntries() throws Exception {
 		for (String tag : List.of("a", "b")) {
 			register("{\"ID\":\"co-tag-" + tag + "\",\"Name\":\"co-tagged\",\"Port\":9001,\"Tags\":[\"" + tag
@@ -352,6 +355,7 @@ class ConsulTests extends AbstractServerTests {
 
 	/** For a client, 404 says that its service is not registered. */
 	@ParameterizedTest
+	@Tag("slow")
 	@CsvSource({ "GET, agent/members", "GET, agent/host", "GET, agent/version", "GET, agent/metrics",
 			"GET, agent/metrics/stream", "GET, agent/monitor", "PUT, agent/maintenance?enable=true",
 			"PUT, agent/reload", "PUT, agent/join/10.0.0.7", "PUT, agent/leave", "PUT, agent/force-leave/x",

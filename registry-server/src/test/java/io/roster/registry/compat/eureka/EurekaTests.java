@@ -236,6 +236,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aStartingInstanceIsOutOfServiceButKeepsItsEurekaStatus() throws Exception {
 		register("eu-starting", "STARTING", 1);
 		assertThat(listed("eu-starting").get("status").asString()).isEqualTo("OUT_OF_SERVICE");
@@ -403,6 +404,7 @@ class EurekaTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aClientWithARecentListGetsOnlyLaterChanges() throws Exception {
 		this.api.get("/eureka/apps/", JSON);
 		String[] before = since(Instant.now());

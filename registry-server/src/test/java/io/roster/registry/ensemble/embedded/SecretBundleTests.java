@@ -20,6 +20,7 @@ import javax.net.ssl.X509TrustManager;
 import io.roster.ensemble.RefusingPort;
 import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.x509.Extension;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -124,6 +125,7 @@ class SecretBundleTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void eachStepOfAReplacementTrustsTheStepsBesideIt() throws Exception {
 		String next = random();
 		List<SslBundle> steps = List.of(bundle(this.secret), bundle(this.secret, next), bundle(next, this.secret),

@@ -18,6 +18,7 @@ import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -118,6 +119,7 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMegabyteFitsAndNoMore() throws Exception {
 		char[] much = new char[1_047_000];
 		Arrays.fill(much, 'x');

@@ -9,6 +9,7 @@ import io.roster.registry.AbstractServerTests;
 import io.roster.registry.Nodes;
 import io.roster.registry.shared.reports.ReportNodes;
 import org.apache.zookeeper.data.Stat;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -62,6 +63,7 @@ class CallsTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFailingServiceHasAMeterEvenWithoutInstances() throws Exception {
 		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/e"));
 		String report = """
@@ -80,6 +82,7 @@ class CallsTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anOversizedReportIsNotKept(@Autowired ReportNodes reports) throws Exception {
 		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/d"));
 		String path = "/roster/reports/d/large";

@@ -16,6 +16,7 @@ import io.roster.registry.Nodes;
 import io.roster.registry.Problems;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -252,6 +253,7 @@ class ServicesTests extends AbstractServerTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@CsvSource(delimiter = '|', value = {
 			"~management.port~:~9002~,~management.context-path~:~/admin/manage~,~management.scheme~:~https~ | 9002 | https | /admin/manage/prometheus",
 			"~management.context-path~:~/actuator~ | 9001 | http | /actuator/prometheus",

@@ -43,6 +43,7 @@ import static org.awaitility.Awaitility.await;
  * Two replicas, and instances that the first is responsible for. A replica that is cut
  * off from an instance cannot resolve its name.
  */
+@Tag("slow")
 class CutReplicaTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
@@ -98,7 +99,6 @@ class CutReplicaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void theSecondReplicaNoticesAStartASicknessAndADeath() throws Exception {
 		this.first.cutOff.add("a");
 		register(100, "a");
@@ -114,7 +114,6 @@ class CutReplicaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void wrongFailuresAreCorrectedWithoutWaitingForTheInterval() throws Exception {
 		this.first.cutOff.addAll(List.of(ALL));
 		register(Duration.ofHours(1).toMillis(), ALL);
@@ -122,7 +121,6 @@ class CutReplicaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aDeadInstanceIsNotBlamedOnAReplica() throws Exception {
 		register(100, "a", "b");
 		awaitUp("a", "b");
@@ -137,7 +135,6 @@ class CutReplicaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void besideOnlyAnOlderReplicaTheFirstDecidesAgain() throws Exception {
 		JoinedReplica.joinAsOlderReplica(this.first.replica.coordination);
 		await().atMost(BOUND).until(() -> !this.first.replicas.knowsAllOffers());

@@ -7,6 +7,7 @@ import java.util.stream.LongStream;
 
 import io.roster.registry.instances.check.CheckSimulation.Network;
 import io.roster.registry.instances.check.CheckSimulation.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,6 +34,7 @@ class StepAsideRuleTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@MethodSource("seeds")
 	void onASoundNetworkEachResultAndEachTimeIsThatOfPreview8(long seed) {
 		Network network = sickInstancesAndDeadRacks(seed);
@@ -96,6 +98,7 @@ class StepAsideRuleTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@MethodSource("seeds")
 	void sickInstancesAndDeadRacksDoNotHideAMissedInstance(long seed) {
 		int owner = ownerOf(5, seed, 2);
@@ -124,6 +127,7 @@ class StepAsideRuleTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@MethodSource("seeds")
 	void besideAnOlderReplicaEveryInstanceIsChecked(long seed) {
 		Network network = (replica, instance, time, chance) -> {
@@ -149,6 +153,7 @@ class StepAsideRuleTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theCallsForADeadRackDoNotGrowWithItsSize() {
 		long rounds = MINUTE / StepAsideRule.ROUND.toMillis();
 		IntStream.of(400, 4_000).forEach((instances) -> {

@@ -18,6 +18,7 @@ import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -77,6 +78,7 @@ class LanesTests extends AbstractRegistryTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@CsvSource({ "a, 101", "a, -1", "a, 0.001", "a, null", "a_b, 5", "a-, 5" })
 	void aWrongShareChangesNothing(String name, String percent) throws Exception {
 		Problems.assertProblem(share(name, percent), 400, "invalid-request");

@@ -121,6 +121,7 @@ class RestRegistrationTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anOperatorsStatusOutlivesTheExpiry() throws Exception {
 		String id = registered("lapsed", "5s");
 		HttpResponse<String> patched = this.api.send("PATCH", "/api/v1/services/lapsed/instances/" + id,

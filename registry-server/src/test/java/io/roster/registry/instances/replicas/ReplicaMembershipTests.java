@@ -12,6 +12,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -27,6 +28,7 @@ class ReplicaMembershipTests {
 	private static final List<String> IDS = IntStream.range(0, 1_000).mapToObj((number) -> "rest-" + number).toList();
 
 	@Test
+	@Tag("slow")
 	void aReplicaJoinsOnceItMayCreateItsZnode() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				Coordination one = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -36,6 +37,7 @@ class ServerFailoverTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void slowServerStillAnswersIfTheNextFails() {
 		String answer = this.servers.read((url) -> {
 			if (url.equals(FIRST)) {

@@ -6,11 +6,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.ensemble.LocalEnsemble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A listener may block the event thread by mistake. */
+@Tag("slow")
 class EventThreadTests {
 
 	private final AtomicLong nanos = new AtomicLong();

@@ -34,6 +34,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
@@ -142,6 +143,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRestoredListHasTheAgeOfTheSnapshot() throws Exception {
 		InstanceVersion instance = instance("bikesvc0000000001", 80);
 		save(Instant.now().minus(Duration.ofHours(3)), instance);
@@ -167,6 +169,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void instancesOfALayoutThatIsNotReadAnyMoreAreForgotten() throws Exception {
 		save(Instant.now(), instance("bikesvc0000000001", 80), Nodes.curator("bikesvc", "plain", 2, 81, null));
 		this.proxy.cut();
@@ -176,6 +179,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRestoredSuspectStaysASuspectUntilItsZnodeIsFound() throws Exception {
 		this.application.register("bikesvc", 80);
 		this.application.awaitIds("bikesvc", "bikesvc0000000000");

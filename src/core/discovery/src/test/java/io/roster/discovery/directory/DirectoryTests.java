@@ -25,6 +25,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 
@@ -98,6 +99,7 @@ class DirectoryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anOversizedInstanceIsNamedInOneWarning() throws Exception {
 		Logger logger = Loggers.of(IndexBuilder.class);
 		ListAppender<ILoggingEvent> logged = new ListAppender<>();

@@ -10,6 +10,7 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.InstanceVersion;
 import io.roster.discovery.Nodes;
 import io.roster.discovery.directory.RegisteredNodes.Changes;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -297,6 +298,7 @@ class SelfPreservationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tenThousandDeletedInstancesAllBecomeSuspects() {
 		InstanceVersion[] all = upTo(10_000);
 		arrive(all);

@@ -152,6 +152,7 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNewSessionRecreatesBothZnodesWithTheSameId() throws Exception {
 		register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		long before = this.stranger.checkExists().forPath(path("one")).getCzxid();
@@ -205,6 +206,7 @@ class RegistrarLayoutsTests {
 	 * Two replicas with one id: the second one tries for as long as the first one runs.
 	 */
 	@Test
+	@Tag("slow")
 	void retriesForAnOccupiedIdShareOneWatcher() throws Exception {
 		this.stranger.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(path("one"));
 		List<Watcher> watchers = new CopyOnWriteArrayList<>();

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import io.roster.http.client.IssuerUnreachableException;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.security.oauth2.jwt.Jwt;
@@ -93,6 +94,7 @@ class JwtCallersTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIssuerThatDoesNotAnswerIsNotTheCallersFault() {
 		TokenIssuer issuer = TokenIssuer.start();
 		String token = issuer.token("tom", "viewer");

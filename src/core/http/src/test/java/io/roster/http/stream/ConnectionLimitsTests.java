@@ -52,6 +52,7 @@ import static org.awaitility.Awaitility.await;
 
 /** Who keeps a connection near the limits. No timeout of Tomcat ends within a test. */
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class ConnectionLimitsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
@@ -109,7 +110,6 @@ class ConnectionLimitsTests {
 	@ValueSource(strings = { "", "GET /actuator/health HTTP/1.1\r\nHo",
 			"GET /actuator/health HTTP/1.1\r\nHost: localhost\r\nContent-Length: 9\r\n\r\nhalf" })
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_EVICTION)
-	@Tag("slow")
 	void incompleteRequestsDoNotBlockNewRequests(String half) throws IOException {
 		start("server.tomcat.max-connections=20", "server.tomcat.threads.max=10");
 		for (int i = 0; i < 40; i++) {
@@ -120,7 +120,6 @@ class ConnectionLimitsTests {
 
 	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_EVICTION)
-	@Tag("slow")
 	void aFullServerAnswersTheRequestsInItsBacklog() throws IOException {
 		String closing = "GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
 		start();
@@ -147,7 +146,6 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void manyMoreConnectionsMayBeIdleThanMayHaveARequest() {
 		start("roster.stream.max-open=100");
 		assertThat(this.protocol.getMaxRequests()).isEqualTo(600);
@@ -155,7 +153,6 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aRequestBeyondTheLimitIsReadWhenAnotherHasEnded() throws IOException {
 		start();
 		this.protocol.setMaxRequests(2);
@@ -169,7 +166,6 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aRefusedStreamClosesItsConnection() throws IOException {
 		start("test.refusal=429");
 		assertThat(status(get("/stream"))).isEqualTo(OK);
@@ -179,7 +175,6 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aStalledReaderDoesNotDelayOtherStreams() throws IOException {
 		start("spring.jackson.serialization.indent-output=true");
 		int stalled = Runtime.getRuntime().availableProcessors() + 1;
@@ -194,7 +189,6 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aClosedStreamEndsWithoutAHeartbeat() throws IOException {
 		start("roster.stream.heartbeat=1h");
 		Socket stream = get("/stream");
@@ -204,7 +198,6 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void droppedStreamsLeaveNoRequestForTheShutdownToWaitFor() throws IOException {
 		start("roster.stream.heartbeat=10ms", "test.shutdown=graceful");
 		for (int i = 0; i < 200; i++) {
@@ -224,7 +217,6 @@ class ConnectionLimitsTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
-	@Tag("slow")
 	void aLimitBeyondTheHeapIsReportedAtTheStart(CapturedOutput output) {
 		start("roster.stream.max-open=100000000");
 		assertThat(output).contains("roster.stream.max-open is 100000000, but only about");

@@ -10,6 +10,7 @@ import io.roster.locks.Deadlock.Wait;
 import io.roster.locks.deadlock.WaitLine.Owner;
 import io.roster.locks.deadlock.WaitLine.QueueEntry;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -153,6 +154,7 @@ class WaitGraphTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void deadlocksAreFoundAmongTenThousandWaiters() {
 		String[] names = IntStream.range(0, 10_000).mapToObj((i) -> "owner-" + i).toArray(String[]::new);
 		assertThat(deadlocks(mutex("one", names), mutex("two", "owner-9999", "owner-0"))).singleElement()

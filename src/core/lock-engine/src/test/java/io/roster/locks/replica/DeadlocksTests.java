@@ -31,6 +31,7 @@ import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -152,6 +153,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aCheckThatALossOfTheConnectionHasStoppedIsMadeAgain() throws Exception {
 		acquire(this.a, "ann", this.lock).join();
 		acquire(this.b, "ben", OTHER).join();
@@ -245,6 +247,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void deadlockIsFoundBehindAHundredWaitersOfAnotherReplica() throws Exception {
 		acquire(this.a, "ann", this.lock).join();
 		for (int i = 0; i < 100; i++) {

@@ -29,6 +29,7 @@ import org.apache.zookeeper.ZooDefs;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -128,6 +129,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anExpiryThatTheEnsembleRefusesIsTriedAgainAndLoggedOnce() throws Exception {
 		Logger logger = Loggers.of(StoreReplyHandler.class);
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -153,6 +155,7 @@ class ExpiryTests extends AbstractReplicasTests {
 
 	/** From then on, TTLs stand still. */
 	@Test
+	@Tag("slow")
 	void disconnectEventHasTheTimeSinceTheLastContact() throws Exception {
 		Duration silence = Duration.ofMillis(1_500);
 		BlockingQueue<StoreEvent> events = new LinkedBlockingQueue<>();

@@ -99,6 +99,7 @@ class FloorKeeperTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void tokensGrowAlongAQueueWhoseHoldersUseOldAndNewReplicas() throws Exception {
 		TestReplica first = start();
 		List<UUID> queue = List.of(this.holder, UUID.randomUUID(), UUID.randomUUID(), UUID.randomUUID());
@@ -225,6 +226,7 @@ class FloorKeeperTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(ints = { 1970, 2075, 2093, 2099, 2200 })
 	void aWrongClockRaisesTheFloorByTheLeastStep(int year) throws Exception {
 		long before = token(start().held("first", UUID.randomUUID()));

@@ -22,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * then uses the numbers of the lost transactions again.
  */
 @SuppressWarnings("NullAway.Init")
+@Tag("slow")
 class RolledBackEnsembleTests {
 
 	@TempDir
@@ -36,7 +37,6 @@ class RolledBackEnsembleTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aReplicaThatStartsAfterTheRollbackOfThreeMembersGrantsGreaterTokens() throws Exception {
 		rollBackWithoutAReplica(3);
 	}
@@ -65,7 +65,6 @@ class RolledBackEnsembleTests {
 	 */
 	@ParameterizedTest
 	@ValueSource(ints = { 1, 3 })
-	@Tag("slow")
 	void aReplicaThatCannotSeeTheRollbackGrantsGreaterTokens(int members) throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(members, this.disks, LocalEnsemble.FAST);
 				TestReplica replica = TestReplica.start(ensemble)) {
@@ -88,7 +87,6 @@ class RolledBackEnsembleTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aRunningReplicaNeedsNoClock() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(3, this.disks, LocalEnsemble.FAST);
 				TestReplica replica = TestReplica.start(ensemble, TestReplica.patient(), Duration.ofSeconds(3))) {

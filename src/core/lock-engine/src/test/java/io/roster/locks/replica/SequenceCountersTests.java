@@ -21,6 +21,7 @@ import org.apache.zookeeper.server.ZooKeeperServer;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -96,6 +97,7 @@ class SequenceCountersTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(booleans = { false, true })
 	void aNewReplicaDrainsAnExhaustedLockWhoseHolderHasALowNumber(boolean isDeclared) throws Exception {
 		if (isDeclared) {

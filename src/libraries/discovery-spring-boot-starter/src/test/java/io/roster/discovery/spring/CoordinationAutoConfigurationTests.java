@@ -7,6 +7,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -53,6 +54,7 @@ class CoordinationAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aClientWithAnotherAddressIsReported(CapturedOutput output) {
 		withOwnClient().run((context) -> assertThat(output).doesNotContain(NOTICE));
 		String ignored = ADDRESS + ensemble.connectString() + "/other";

@@ -102,6 +102,7 @@ class RosterDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void everySpellingOfFalseDisablesCuratorsLayout() {
 		for (String property : List.of("follow=off", "curator-layout=no", "curator-layout=0")) {
 			this.few.withPropertyValues("roster.discovery." + property)
@@ -111,6 +112,7 @@ class RosterDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void readsCuratorsLayoutUnlessAPropertySaysOtherwise() {
 		String mirror = RosterDiscoveryAutoConfiguration.CURATOR_MIRROR;
 		this.few.run((context) -> assertThat(context).hasBean(mirror));

@@ -80,6 +80,7 @@ class LockClientTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@MethodSource("handshakes")
 	void whereNoConnectionOpensTheCallsGoByHttp(Step handshake, int handshakes) throws InterruptedException {
 		ScriptedReplica replica = replica(LOCK_HELD);

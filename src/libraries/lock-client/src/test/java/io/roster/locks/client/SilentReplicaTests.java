@@ -20,6 +20,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Calls to a replica that does not answer. No call times out within these tests.
  */
+@Tag("slow")
 class SilentReplicaTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
@@ -54,7 +55,6 @@ class SilentReplicaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void releaseMovesToAnotherReplica() throws InterruptedException {
 		try (ScriptedReplica freezing = new ScriptedReplica(ScriptedReplica.holds("7"), afterResume(RELEASED));
 				ScriptedReplica working = new ScriptedReplica(RELEASED);
@@ -70,7 +70,6 @@ class SilentReplicaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void callStaysAtASlowReplicaIfNoOtherWorks() {
 		try (ScriptedReplica slow = new ScriptedReplica(afterResume(ScriptedReplica.holds("7")), RELEASED);
 				ScriptedReplica broken = new ScriptedReplica(RELEASED);
@@ -87,7 +86,6 @@ class SilentReplicaTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void waiterStaysAtAReplicaThatAnswersProbes() {
 		try (ScriptedReplica busy = new ScriptedReplica(afterResume(ScriptedReplica.holds("7")), RELEASED);
 				ScriptedReplica other = new ScriptedReplica(RELEASED);

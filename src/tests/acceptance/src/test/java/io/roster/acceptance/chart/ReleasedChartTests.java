@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code helm upgrade --reuse-values} works from each release to this chart. */
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
+@Tag("slow")
 class ReleasedChartTests {
 
 	static List<Path> values() throws IOException {
@@ -46,14 +47,12 @@ class ReleasedChartTests {
 
 	@ParameterizedTest
 	@MethodSource("valuesWithTls")
-	@Tag("slow")
 	void theChartUpgradesAnInstallationWithTlsAndSignIn(Path values) throws IOException {
 		ReleasedLines.verify("chart-tls.txt", ChartLines.withTls(ChartTests.CHART, values));
 	}
 
 	@ParameterizedTest
 	@MethodSource("values")
-	@Tag("slow")
 	void anUpgradeCanBeginToEncrypt(Path values) throws IOException {
 		assertThat(Manifests.reusing(ChartTests.CHART, values, Map.of("tls.mode", "offered")).names("Secret"))
 			.contains("roster-http-tls", "roster-zookeeper-tls");

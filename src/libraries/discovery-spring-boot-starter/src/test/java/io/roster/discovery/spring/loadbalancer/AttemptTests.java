@@ -18,6 +18,7 @@ import io.roster.discovery.balance.LeastRequests;
 import io.roster.discovery.balance.Routing;
 import io.roster.discovery.spring.Peer;
 import io.roster.discovery.spring.ScriptedPeer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -62,6 +63,7 @@ class AttemptTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@MethodSource("connectors")
 	void anAnswerThatIsNoHttpCountsAgainstTheInstance(ClientHttpConnector connector) {
 		try (Peer peer = new ScriptedPeer((request, answer) -> answer.write("220 mail ready\r\n\r\n"))) {

@@ -96,6 +96,7 @@ class ChoiceOfInstanceTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@FieldSource("CONFIGURATIONS")
 	void noCallFailsWhenThePreferredInstanceIsDead(String configuration) throws IOException {
 		String service = configuration + "-dead";

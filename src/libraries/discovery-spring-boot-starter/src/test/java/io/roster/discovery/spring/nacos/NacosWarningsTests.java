@@ -36,6 +36,7 @@ import static org.awaitility.Awaitility.await;
  * nothing looks up a service, so its client never connects.
  */
 @ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
 class NacosWarningsTests {
 
 	private static final String BALANCER = "spring.cloud.loadbalancer.nacos.enabled=true";
@@ -75,7 +76,6 @@ class NacosWarningsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void theRemediesWorkAndEndTheWarnings(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = application(TRAPS,
 				"spring.cloud.zookeeper.connect-string=" + ensemble.connectString() + "/prod",
@@ -95,7 +95,6 @@ class NacosWarningsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void environmentVariablesCountAsTheyDoForNacos(CapturedOutput output) {
 		StandardEnvironment environment = new StandardEnvironment();
 		environment.getPropertySources()
@@ -116,7 +115,6 @@ class NacosWarningsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void defaultsAndEqualValuesNeedNoWarning(CapturedOutput output) {
 		application(new String[] { NACOS + "group=DEFAULT_GROUP", NACOS + "namespace=public", NACOS + "ip=127.0.0.1",
 				NACOS + "port=-1", NACOS + "service=${spring.application.name}", NACOS + "metadata.zone=north",
@@ -127,7 +125,6 @@ class NacosWarningsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aDecisionAboutTheRegistrationOrAnOwnRootNeedsNoWarning(CapturedOutput output) {
 		for (String register : List.of("true", "false")) {
 			application(new String[] { NACOS + "register-enabled=false", ZOOKEEPER + "register=" + register,
@@ -139,7 +136,6 @@ class NacosWarningsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anApplicationThatDoesNotRegisterInRosterNeedsNoWarning(CapturedOutput output) {
 		application(new String[] { ZOOKEEPER + "register=false", NACOS + "ip=127.0.0.2", NACOS + "port=7001",
 				NACOS + "service=billing" })
@@ -152,7 +148,6 @@ class NacosWarningsTests {
 	 * The conditions on this property compare its text, and only the warning converts it.
 	 */
 	@Test
-	@Tag("slow")
 	void aValueThatAWarningCannotReadDoesNotFailTheStart() {
 		try (ConfigurableApplicationContext context = application(TRAPS, "spring.cloud.loadbalancer.enabled=never")
 			.run()) {
@@ -161,7 +156,6 @@ class NacosWarningsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void leftoverPropertiesNeedNoWarning(CapturedOutput output) {
 		for (String off : List.of("neighbours.nacos=false", NACOS + "enabled=false",
 				"roster.discovery.enabled=false")) {

@@ -6,6 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.InitializingBean;
@@ -28,6 +29,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * An application that describes its instance through Spring Cloud's registration bean.
  */
+@Tag("slow")
 class RegistrationBeanTests {
 
 	@Test

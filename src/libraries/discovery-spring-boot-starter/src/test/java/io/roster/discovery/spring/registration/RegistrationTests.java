@@ -189,6 +189,7 @@ class RegistrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anApplicationWhoseSessionEndsIsRegisteredAgain() throws Exception {
 		await().until(() -> nodes("bikes").size() == 1);
 		List<String> before = nodes("bikes");
