@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
  * value, and follows each restore. For more seeds: {@code -Ddisasters.seeds=100}.
  */
 @Tag("slow")
+@Tag("long")
 class DisasterModelTests {
 
 	private static final int STEPS = 27;

@@ -55,6 +55,7 @@ import static org.awaitility.Awaitility.await;
  * has its own root for locks, and a user that the ensemble's server does not know.
  */
 @Tag("slow")
+@Tag("long")
 @SuppressWarnings("NullAway.Init")
 class TeamDisasterTests {
 

@@ -36,7 +36,6 @@ import static org.awaitility.Awaitility.await;
  * instances.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 class ConfigCommandIT {
 

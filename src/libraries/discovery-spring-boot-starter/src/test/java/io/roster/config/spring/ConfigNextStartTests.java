@@ -307,6 +307,7 @@ class ConfigNextStartTests {
 	}
 
 	@ParameterizedTest
+	@Tag("long")
 	@ValueSource(longs = { 1, 2 })
 	void afterEachRandomStepAFreshInstanceEqualsTheRunningOne(long seed) throws Exception {
 		Random random = new Random(seed);

@@ -10,7 +10,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A script that calls the command of a release works with this build's command. */
 @Tag("upgrade")
-@Tag("compatibility")
 class ReleasedCommandIT {
 
 	@TempDir

@@ -20,6 +20,7 @@ import static org.awaitility.Awaitility.await;
 
 /** A fleet changes from one layout to the other, and back, while it works. */
 @Tag("slow")
+@Tag("long")
 class LayoutChangeTests {
 
 	private static final String BY_SERVICE = "roster.discovery.layout=by-service";
