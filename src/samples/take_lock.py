@@ -1,4 +1,4 @@
-import contextlib, json, os, socket, sys, threading, time, uuid
+import contextlib, json, os, signal, socket, sys, threading, time, uuid
 from http.client import HTTPException
 from urllib.error import HTTPError
 from urllib.parse import quote
@@ -19,8 +19,9 @@ def call(method, url, body=None):
             with urlopen(request, timeout=TTL / 3) as answer:
                 return json.load(answer), sent
         except (OSError, HTTPException) as error:
-            refused = isinstance(error, HTTPError) and error.code < 500
-            if refused or sent > give_up:
+            if isinstance(error, HTTPError) and error.code < 500:
+                raise OSError(f"Refused with {error.code}: {error.read().decode()}") from None
+            if sent > give_up:
                 raise
         time.sleep(0.5)
 
@@ -29,7 +30,7 @@ def call(method, url, body=None):
 def lock(name):
     """Waits for the lock. Yields its fencing token, and a function that tells whether it is held."""
     lease = f"{URL}/api/v1/locks/{quote(name, safe='')}/leases/{uuid.uuid4()}"
-    body = {"owner": f"{os.getpid()}@{socket.gethostname()}", "ttl": f"{TTL}s", "wait": f"{TTL * 1000 // 6}ms"}
+    body = {"owner": f"{os.getpid()}@{socket.gethostname()}", "ttl": f"{TTL}s", "wait": f"{min(TTL * 1000 // 6, 5000)}ms"}
     ended = threading.Event()
 
     def is_held():
@@ -53,9 +54,11 @@ def lock(name):
         ended.set()
         if renewal.is_alive():
             renewal.join()
-        call("DELETE", lease)
+        with contextlib.suppress(OSError, HTTPException):  # the lease then expires
+            call("DELETE", lease)
 
 
+signal.signal(signal.SIGTERM, lambda *_: sys.exit(143))  # so that "kill" releases the lock
 with lock("invoices") as (token, is_held):
     for line in sys.stdin:
         if not is_held():

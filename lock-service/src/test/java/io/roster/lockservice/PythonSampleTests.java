@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.TcpProxy;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -98,6 +99,45 @@ class PythonSampleTests {
 		assertThat(this.replica.find(LOCK, lease).status()).isEqualTo(410);
 	}
 
+	@Test
+	void finishedWorkSucceedsEvenIfTheReleaseFails() throws Exception {
+		try (TcpProxy proxy = new TcpProxy(this.replica.url().getAuthority())) {
+			Copy copy = start("http://" + proxy.connectString(), TTL_SECONDS);
+			long token = copy.pay("invoice-1");
+
+			proxy.cut();
+
+			assertThat(copy.finish()).as(copy.output()).isZero();
+			assertThat(copy.output()).isEqualTo("Pays invoice-1 with the token " + token + "\n");
+		}
+	}
+
+	@Test
+	void aTerminatedProgramReleasesALongLease() throws Exception {
+		Copy copy = start(this.replica.url().toString(), 3600);
+		copy.pay("invoice-1");
+		UUID lease = leaseOfTheHolder();
+
+		// Process.destroy() would also end the input, and so the work.
+		copy.process().toHandle().destroy();
+
+		assertThat(copy.awaitExit()).as(copy.output()).isEqualTo(143);
+		assertThat(this.replica.find(LOCK, lease).status()).isEqualTo(410);
+	}
+
+	@Test
+	void aRefusalEndsWithTheReasonOfTheService() throws Exception {
+		String reason = this.replica.acquire(LOCK, UUID.randomUUID(), "9999999s", "0s")
+			.json()
+			.required("detail")
+			.asString();
+
+		Copy copy = start(this.replica.url().toString(), 9_999_999);
+
+		assertThat(copy.finish()).isOne();
+		assertThat(copy.output().lines()).last().asString().contains("400", reason);
+	}
+
 	/** Lets more than the program's TTL pass, as the lock service counts it. */
 	private void awaitExpiryOfAnotherLease() {
 		UUID lease = UUID.randomUUID();
@@ -114,11 +154,15 @@ class PythonSampleTests {
 	}
 
 	private Copy start() throws IOException {
+		return start(this.replica.url().toString(), TTL_SECONDS);
+	}
+
+	private Copy start(String url, int ttlSeconds) throws IOException {
 		Path log = Files.createTempFile(this.folder, "output", ".log");
 		ProcessBuilder builder = new ProcessBuilder("python3", PROGRAM.toString()).redirectErrorStream(true)
 			.redirectOutput(log.toFile());
-		builder.environment().put("LOCKS_URL", this.replica.url().toString());
-		builder.environment().put("LOCKS_TTL", String.valueOf(TTL_SECONDS));
+		builder.environment().put("LOCKS_URL", url);
+		builder.environment().put("LOCKS_TTL", String.valueOf(ttlSeconds));
 		builder.environment().put("no_proxy", "127.0.0.1");
 		try {
 			Process process = builder.start();
@@ -152,6 +196,10 @@ class PythonSampleTests {
 		/** Ends the input, and returns the exit code. */
 		int finish() throws IOException, InterruptedException {
 			this.process.getOutputStream().close();
+			return awaitExit();
+		}
+
+		int awaitExit() throws InterruptedException {
 			assertThat(this.process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).isTrue();
 			return this.process.exitValue();
 		}
