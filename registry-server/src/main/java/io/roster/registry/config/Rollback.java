@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * <p>
  * Another program leaves a gap if it deletes a value at an unknown time, or writes a
  * value more often than the history shows. A step with a single value can look like a
- * restored one after it has left the change log, which keeps 1,000 changes.
+ * restored one after it has left the change log, which keeps 1,000 steps.
  */
 final class Rollback {
 

@@ -13,7 +13,7 @@ import io.roster.registry.shared.problem.Problem;
 /**
  * Plans the edits that reverse one step. An undo exists only if the history proves what
  * the whole step was, and if none of its properties was written since. A step that has
- * only deleted values must also be in the change log, which keeps 1,000 changes.
+ * only deleted values must also be in the change log, which keeps 1,000 steps.
  */
 final class Undo {
 
