@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer;
 
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
@@ -21,6 +22,7 @@ import org.springframework.cloud.client.discovery.ReactiveDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.CompositeDiscoveryClient;
 import org.springframework.cloud.client.discovery.composite.reactive.ReactiveCompositeDiscoveryClient;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
+import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheProperties;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
@@ -94,7 +96,7 @@ public class RosterLoadBalancerClientConfiguration {
 		DiscoveryClient client = application.getBeanProvider(DiscoveryClient.class).getIfUnique();
 		if (client instanceof CompositeDiscoveryClient composite && hasOnlyRostersLoadBalancer(context)) {
 			String service = LoadBalancerClientFactory.getName(context.getEnvironment());
-			return MergingDiscoveryClient.of(composite, service, lookup);
+			return MergingDiscoveryClient.of(composite, service, lookup, cacheTtl(context));
 		}
 		return null;
 	}
@@ -110,9 +112,23 @@ public class RosterLoadBalancerClientConfiguration {
 		if (client instanceof ReactiveCompositeDiscoveryClient composite) {
 			ReactiveDiscoveryClient roster = application.getBean(REACTIVE_CLIENT, ReactiveDiscoveryClient.class);
 			String service = LoadBalancerClientFactory.getName(context.getEnvironment());
-			return MergingReactiveDiscoveryClient.of(composite, roster, service, lookup);
+			return MergingReactiveDiscoveryClient.of(composite, roster, service, lookup, cacheTtl(context));
 		}
 		return null;
+	}
+
+	/**
+	 * The supplier with health checks keeps each list for its own interval, and fetches
+	 * the next one in the background.
+	 */
+	private static Duration cacheTtl(ApplicationContext context) {
+		if (LoadBalancerEnvironmentPropertyUtils.equalToForClientOrDefault(context.getEnvironment(), "configurations",
+				"health-check")) {
+			return Duration.ZERO;
+		}
+		return context.getBeanProvider(LoadBalancerCacheProperties.class)
+			.getIfUnique(LoadBalancerCacheProperties::new)
+			.getTtl();
 	}
 
 	/**

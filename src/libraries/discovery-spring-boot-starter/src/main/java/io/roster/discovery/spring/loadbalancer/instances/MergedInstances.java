@@ -15,13 +15,15 @@ import org.springframework.cloud.client.ServiceInstance;
 
 /**
  * Merges the instances of one service in the directory and in other registries, for
- * Spring Cloud's suppliers. These suppliers cache a list, and filter it by its metadata.
- * So the first list must be complete, and an instance in two registries keeps the
- * description of the registry that precedes in Spring Cloud's order.
+ * Spring Cloud's suppliers. These suppliers may cache a list, and filter it by its
+ * metadata. So the first list must be complete, and an instance in two registries keeps
+ * the description of the registry that precedes in Spring Cloud's order.
  *
  * @param directoryFirst whether Roster's discovery client precedes the other clients
+ * @param cacheTtl how long Spring Cloud may keep a list
  */
-record MergedInstances(String service, ServiceLookup lookup, OtherRegistries others, boolean directoryFirst) {
+record MergedInstances(String service, ServiceLookup lookup, OtherRegistries others, boolean directoryFirst,
+		Duration cacheTtl) {
 
 	/** How long a slow registry may delay a request that the directory can serve. */
 	private static final Duration MAX_WAIT = Duration.ofSeconds(1);
@@ -35,9 +37,7 @@ record MergedInstances(String service, ServiceLookup lookup, OtherRegistries oth
 			if (!isInDirectory()) {
 				return Mono.empty();
 			}
-			return this.others.recent()
-				.timeout(maxWait(), Mono.fromSupplier(this.others::stopWaiting))
-				.map(this::merge);
+			return recent().timeout(maxWait(), Mono.fromSupplier(this.others::stopWaiting)).map(this::merge);
 		}));
 	}
 
@@ -51,9 +51,13 @@ record MergedInstances(String service, ServiceLookup lookup, OtherRegistries oth
 		if (!isInDirectory()) {
 			return null;
 		}
-		CompletableFuture<List<ServiceInstance>> inOthers = this.others.recent().toFuture();
+		CompletableFuture<List<ServiceInstance>> inOthers = recent().toFuture();
 		Futures.await(inOthers, maxWait());
 		return merge(inOthers.isDone() ? inOthers.getNow(List.of()) : this.others.stopWaiting());
+	}
+
+	private Mono<List<ServiceInstance>> recent() {
+		return this.others.recent(this.lookup.routable(this.service), this.cacheTtl);
 	}
 
 	private boolean isInDirectory() {

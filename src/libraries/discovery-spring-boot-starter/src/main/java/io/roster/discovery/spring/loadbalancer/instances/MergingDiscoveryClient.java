@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer.instances;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,8 +36,8 @@ public final class MergingDiscoveryClient implements DiscoveryClient {
 	 * and another registry. A service with addresses in the properties also gets
 	 * {@code null}, because these may be meant as a fallback or an override.
 	 */
-	public static @Nullable DiscoveryClient of(CompositeDiscoveryClient composite, String service,
-			ServiceLookup lookup) {
+	public static @Nullable DiscoveryClient of(CompositeDiscoveryClient composite, String service, ServiceLookup lookup,
+			Duration cacheTtl) {
 		List<DiscoveryClient> clients = new ArrayList<>(composite.getDiscoveryClients());
 		if (clients.stream()
 			.anyMatch((client) -> client instanceof SimpleDiscoveryClient && !client.getInstances(service).isEmpty())) {
@@ -50,7 +51,8 @@ public final class MergingDiscoveryClient implements DiscoveryClient {
 		}
 		DiscoveryClient rest = new CompositeDiscoveryClient(clients);
 		OtherRegistries others = new OtherRegistries(service, Mono.fromCallable(() -> rest.getInstances(service)));
-		return new MergingDiscoveryClient(composite, new MergedInstances(service, lookup, others, directoryFirst));
+		return new MergingDiscoveryClient(composite,
+				new MergedInstances(service, lookup, others, directoryFirst, cacheTtl));
 	}
 
 	@Override

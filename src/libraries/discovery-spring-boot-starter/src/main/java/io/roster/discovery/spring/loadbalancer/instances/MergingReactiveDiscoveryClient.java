@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer.instances;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -32,7 +33,7 @@ public final class MergingReactiveDiscoveryClient implements ReactiveDiscoveryCl
 	 * {@link MergingDiscoveryClient#of}.
 	 */
 	public static @Nullable ReactiveDiscoveryClient of(ReactiveCompositeDiscoveryClient composite,
-			ReactiveDiscoveryClient roster, String service, ServiceLookup lookup) {
+			ReactiveDiscoveryClient roster, String service, ServiceLookup lookup, Duration cacheTtl) {
 		List<ReactiveDiscoveryClient> clients = new ArrayList<>(composite.getDiscoveryClients());
 		if (clients.stream()
 			.anyMatch((client) -> client instanceof SimpleReactiveDiscoveryClient simple && lists(simple, service))) {
@@ -48,7 +49,7 @@ public final class MergingReactiveDiscoveryClient implements ReactiveDiscoveryCl
 		OtherRegistries others = new OtherRegistries(service,
 				Mono.defer(() -> rest.getInstances(service).collectList()));
 		return new MergingReactiveDiscoveryClient(composite,
-				new MergedInstances(service, lookup, others, directoryFirst));
+				new MergedInstances(service, lookup, others, directoryFirst, cacheTtl));
 	}
 
 	/** This client only reads properties, so it answers at once. */

@@ -30,7 +30,8 @@ import org.springframework.cloud.client.discovery.simple.SimpleDiscoveryClient;
  * second, on a separate thread. If a query fails, the last result remains in use.
  * <p>
  * Lookups that are less than a second apart share a result, which can delay a change in
- * the other registry by 2 s.
+ * the other registry by 2 s. If that registry is slow, a lookup after a longer pause may
+ * also get the result of the previous lookup's query.
  */
 public final class OtherRegistries {
 
@@ -39,6 +40,9 @@ public final class OtherRegistries {
 	private static final Duration CACHE_DURATION = Duration.ofSeconds(1);
 
 	static final Duration QUERY_TIMEOUT = Duration.ofSeconds(5);
+
+	/** A registry that needs longer for a response counts as slow. */
+	private static final long QUICK_RESPONSE_MILLIS = 50;
 
 	private static final long MAX_RESULT_AGE_NANOS = Duration.ofSeconds(30).toNanos();
 
@@ -59,10 +63,14 @@ public final class OtherRegistries {
 
 	private volatile long lastUseNanos = System.nanoTime();
 
-	/** Whether the last result is from before a pause in the use of {@link #recent()}. */
+	private volatile List<ServiceInstance> routableAtLastUse = List.of();
+
+	/** Whether {@link #recent} waits for the next response. */
 	private volatile boolean outdated = true;
 
 	private volatile boolean answered;
+
+	private volatile boolean slow;
 
 	private volatile boolean failing;
 
@@ -89,20 +97,27 @@ public final class OtherRegistries {
 
 	private OtherRegistries(String service, Mono<List<ServiceInstance>> query, BooleanSupplier empty) {
 		this.empty = empty;
-		this.instances = query.subscribeOn(Schedulers.boundedElastic()).timeout(QUERY_TIMEOUT).doOnNext((answer) -> {
-			this.lastResult = answer;
-			this.lastResultNanos = System.nanoTime();
-			this.answered = true;
-			this.outdated = false;
-			this.failing = false;
-		}).onErrorResume((failure) -> {
-			if (!this.failing) {
-				logger.warn("Another registry does not answer for {}: its last known instances are used", service,
-						failure);
-			}
-			this.failing = true;
-			return Mono.just(this.lastResult);
-		}).cache(CACHE_DURATION);
+		this.instances = query.subscribeOn(Schedulers.boundedElastic())
+			.timeout(QUERY_TIMEOUT)
+			.elapsed()
+			.map((timed) -> {
+				this.slow = timed.getT1() > QUICK_RESPONSE_MILLIS;
+				this.lastResult = timed.getT2();
+				this.lastResultNanos = System.nanoTime();
+				this.answered = true;
+				this.outdated = false;
+				this.failing = false;
+				return timed.getT2();
+			})
+			.onErrorResume((failure) -> {
+				if (!this.failing) {
+					logger.warn("Another registry does not answer for {}: its last known instances are used", service,
+							failure);
+				}
+				this.failing = true;
+				return Mono.just(this.lastResult);
+			})
+			.cache(CACHE_DURATION);
 	}
 
 	private static List<ServiceInstance> queryAll(List<DiscoveryClient> clients, String service) {
@@ -147,15 +162,24 @@ public final class OtherRegistries {
 
 	/**
 	 * Returns the other registries' instances. After a pause, waits for a new response
-	 * unless the last query has failed: the pause may be Spring Cloud's cache, which
-	 * would keep an old result for a second period. Calls without a pause do not wait,
-	 * because they keep the result up to date.
+	 * unless the last query has failed. Calls without a pause do not wait, because they
+	 * keep the result up to date.
+	 * <p>
+	 * Most merged lists are not cached, so each request may come here. A slow registry is
+	 * therefore awaited only if the result is old, or if a cached list may have just
+	 * expired: the cache would keep the old result for a second period.
+	 * @param routable the directory's list. A change of it expires a cached list
+	 * @param cacheTtl how long Spring Cloud may keep a list
 	 */
-	Mono<List<ServiceInstance>> recent() {
+	@SuppressWarnings("ReferenceEquality") // the directory replaces a list that changes
+	Mono<List<ServiceInstance>> recent(List<ServiceInstance> routable, Duration cacheTtl) {
 		long now = System.nanoTime();
-		if (now - this.lastUseNanos > CACHE_DURATION.toNanos()) {
+		Duration pause = Duration.ofNanos(now - this.lastUseNanos);
+		boolean expired = pause.compareTo(cacheTtl) > 0 || routable != this.routableAtLastUse;
+		if (pause.compareTo(CACHE_DURATION) > 0 && (!this.slow || expired || isOld())) {
 			this.outdated = true;
 		}
+		this.routableAtLastUse = routable;
 		this.lastUseNanos = now;
 		if (this.outdated && !this.failing) {
 			return this.instances;
@@ -172,7 +196,7 @@ public final class OtherRegistries {
 	}
 
 	/**
-	 * Returns the instances to use in place of a late response to {@link #recent()}. If
+	 * Returns the instances to use in place of a late response to {@link #recent}. If
 	 * there is a usable result, the next calls do not wait for that response again.
 	 */
 	List<ServiceInstance> stopWaiting() {
