@@ -420,7 +420,7 @@ final class CheckRounds implements SmartLifecycle {
 				rule.checkMissed(this.probe.authority(), !this.check.fails(), System.nanoTime());
 			}
 			else {
-				rule.forget(this.probe.authority());
+				rule.connected(this.probe.authority());
 			}
 		}
 

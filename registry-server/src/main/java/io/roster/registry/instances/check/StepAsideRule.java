@@ -27,8 +27,11 @@ import org.jspecify.annotations.Nullable;
  * <li>While another replica reaches an address, this replica tries it in each round, too.
  * Each pair of a failure here and a success there is a <em>contradiction</em>. One
  * success here, or one failure there, cancels all contradictions of that address.</li>
- * <li>This replica steps aside at {@value #CONTRADICTIONS_TO_STEP_ASIDE} contradictions,
- * and returns when no address is contradicted any more.</li>
+ * <li>This replica steps aside at {@value #CONTRADICTIONS_TO_STEP_ASIDE} contradictions.
+ * From then on, each contradicted address is a <em>reason</em> to stay aside.</li>
+ * <li>A reason ends when this replica connects to the address, or when no replica has
+ * reached it for a long time. So it outlasts a restart of the instance or of the other
+ * replica. This replica returns when no reason is left.</li>
  * </ol>
  * An instance that accepts a connection and then fails is no evidence at all. An instance
  * that refuses connections at random causes a contradiction with a probability of at most
@@ -52,6 +55,9 @@ final class StepAsideRule {
 	/** How long an address stays in the sample while no other replica reaches it. */
 	private static final Duration PATIENCE = Duration.ofSeconds(5);
 
+	/** How long a reason lasts while no other replica reaches its address. */
+	private static final Duration REASON_PATIENCE = Duration.ofMinutes(5);
+
 	private static final Duration MAX_REST = Duration.ofMinutes(5);
 
 	private final Map<String, Miss> misses = new HashMap<>();
@@ -63,8 +69,6 @@ final class StepAsideRule {
 
 	private boolean takesNewest;
 
-	private boolean aside;
-
 	/**
 	 * Records that a check could not connect to an address.
 	 * @param passes whether the stored state of the check is still passing
@@ -74,9 +78,18 @@ final class StepAsideRule {
 	}
 
 	/**
-	 * Discards all that is known about an address, because this replica has connected to
-	 * it, or because its check was removed.
+	 * Records that this replica has connected to an address. If it had missed the address
+	 * beyond doubt, its network is repaired, and dead instances stop being reasons.
 	 */
+	void connected(String address) {
+		Evidence evidence = this.sample.get(address);
+		if (evidence != null && evidence.weight >= CONTRADICTIONS_TO_STEP_ASIDE) {
+			this.sample.values().forEach((each) -> each.weight = each.contradictions());
+		}
+		forget(address);
+	}
+
+	/** Discards all that is known about an address, as when its check was removed. */
 	void forget(String address) {
 		this.misses.remove(address);
 		this.sample.remove(address);
@@ -96,23 +109,25 @@ final class StepAsideRule {
 	 */
 	Set<String> beginRound(List<CheckReport> others, long now) {
 		if (others.isEmpty()) {
-			this.sample.clear();
+			this.sample.values().removeIf((evidence) -> !evidence.isReason());
 		}
-		else {
-			this.sample.forEach((address, evidence) -> evidence.setConnectionsThere(mostAmong(others, address), now));
-			dropUnconfirmed(now);
-			if (this.sample.size() < SAMPLE_SIZE) {
-				fillSample(now);
-			}
+		this.sample.forEach((address, evidence) -> evidence.setConnectionsThere(mostAmong(others, address), now));
+		dropUnconfirmed(now);
+		if (!others.isEmpty() && this.sample.size() < SAMPLE_SIZE) {
+			fillSample(now);
 		}
 		int contradictions = this.sample.values().stream().mapToInt(Evidence::contradictions).sum();
-		this.aside = contradictions >= CONTRADICTIONS_TO_STEP_ASIDE || (this.aside && contradictions > 0);
+		if (contradictions >= CONTRADICTIONS_TO_STEP_ASIDE
+				|| this.sample.values().stream().anyMatch(Evidence::isReason)) {
+			this.sample.values()
+				.forEach((evidence) -> evidence.weight = Math.max(evidence.weight, evidence.contradictions()));
+		}
 		Set<String> toTry = new HashSet<>();
 		others.forEach((other) -> toTry.addAll(other.sample()));
 		this.connections.keySet().retainAll(toTry);
 		toTry.forEach((address) -> this.connections.putIfAbsent(address, 0));
 		this.sample.forEach((address, evidence) -> {
-			if (evidence.connectionsThere > 0) {
+			if (evidence.connectionsThere > 0 || evidence.isReason()) {
 				toTry.add(address);
 			}
 		});
@@ -126,7 +141,8 @@ final class StepAsideRule {
 	/** The rest grows, so that an instance that stays dead costs next to nothing. */
 	private void dropUnconfirmed(long now) {
 		Map.copyOf(this.sample).forEach((address, evidence) -> {
-			if (now - evidence.confirmedAt >= PATIENCE.toNanos()) {
+			Duration patience = evidence.isReason() ? REASON_PATIENCE : PATIENCE;
+			if (now - evidence.confirmedAt >= patience.toNanos()) {
 				this.sample.remove(address);
 				Miss miss = this.misses.get(address);
 				if (miss != null) {
@@ -162,7 +178,7 @@ final class StepAsideRule {
 			// The limit ends the changes of the report while a fault lasts.
 			this.connections.computeIfPresent(address,
 					(same, count) -> Math.min(count + 1, CONTRADICTIONS_TO_STEP_ASIDE));
-			forget(address);
+			connected(address);
 			return;
 		}
 		this.connections.replace(address, 0);
@@ -185,11 +201,11 @@ final class StepAsideRule {
 	private @Nullable Unreachable summarize(String replica) {
 		Set<String> addresses = new HashSet<>();
 		this.sample.forEach((address, evidence) -> {
-			if (evidence.contradictions() > 0) {
+			if (evidence.isReason()) {
 				addresses.add(address);
 			}
 		});
-		if (!this.aside || addresses.isEmpty()) {
+		if (addresses.isEmpty()) {
 			return null;
 		}
 		String example = Collections.min(addresses);
@@ -226,6 +242,9 @@ final class StepAsideRule {
 
 		private int failuresHere;
 
+		/** The most contradictions while this replica was aside. */
+		private int weight;
+
 		Evidence(long now) {
 			this.confirmedAt = now;
 		}
@@ -238,6 +257,10 @@ final class StepAsideRule {
 			else {
 				this.failuresHere = 0;
 			}
+		}
+
+		boolean isReason() {
+			return this.weight > 0;
 		}
 
 		int contradictions() {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * {@code host:port}.
  *
  * @param takesPart whether the replica tries the samples of other replicas, and takes
- * over their checks. It is {@code false} for 0.1.0-preview.9
+ * over their checks. It is {@code false} until its checks start, and for 0.1.0-preview.9
  * @param sample some addresses that this replica cannot connect to
  * @param reached the addresses in the samples of other replicas that this replica
  * reaches, with the number of consecutive connections
@@ -25,6 +25,8 @@ public record CheckReport(Boolean takesPart, Set<String> sample, Map<String, Int
 	 * The report of a replica that has nothing to report.
 	 */
 	public static final CheckReport EMPTY = new CheckReport(true, Set.of(), Map.of(), null);
+
+	static final CheckReport STARTING = new CheckReport(false, Set.of(), Map.of(), null);
 
 	public CheckReport(@Nullable Boolean takesPart, @Nullable Set<String> sample,
 			@Nullable Map<String, Integer> reached, @Nullable Unreachable unreachable) {

@@ -43,7 +43,7 @@ public final class ReplicaMembership implements AutoCloseable {
 	private final ReplicaZnode znode;
 
 	/** Guarded by {@code this}. */
-	private ReplicaData ownData = new ReplicaData(this.process, Set.of(), CheckReport.EMPTY);
+	private ReplicaData ownData = new ReplicaData(this.process, Set.of(), CheckReport.STARTING);
 
 	private volatile Parsed parsed = new Parsed(null, new WorkShares(List.of()));
 

@@ -99,6 +99,11 @@ final class CheckSimulation {
 		return this;
 	}
 
+	/** From now on, a replica neither reads nor changes the reports for a time. */
+	void disconnect(int replica, long duration) {
+		this.replicas.get(replica).disconnectedUntil = this.now + duration;
+	}
+
 	Set<Integer> down() {
 		return this.down;
 	}
@@ -187,6 +192,8 @@ final class CheckSimulation {
 
 		private CheckReport published = CheckReport.EMPTY;
 
+		private long disconnectedUntil;
+
 		SimulatedReplica(int number, String name, boolean isOlder) {
 			this.number = number;
 			this.name = name;
@@ -226,7 +233,7 @@ final class CheckSimulation {
 		private void handleResult(int instance, Outcome outcome, CheckDuty duty) {
 			Set<Integer> down = CheckSimulation.this.down;
 			if (outcome.connects()) {
-				this.rule.forget(String.valueOf(instance));
+				this.rule.connected(String.valueOf(instance));
 			}
 			else {
 				this.rule.checkMissed(String.valueOf(instance), !down.contains(instance), nanos());
@@ -241,13 +248,14 @@ final class CheckSimulation {
 
 		void runRound() {
 			after(StepAsideRule.ROUND.toMillis(), this::runRound);
+			boolean isConnected = CheckSimulation.this.now >= this.disconnectedUntil;
 			List<CheckReport> others = CheckSimulation.this.replicas.stream()
-				.filter((other) -> other.number != this.number && !other.isOlder)
+				.filter((other) -> isConnected && other.number != this.number && !other.isOlder)
 				.map((other) -> other.published)
 				.toList();
 			this.rule.beginRound(others, nanos()).forEach(this::tryAddress);
 			CheckReport report = this.rule.report(this.name);
-			if (!report.equals(this.lastReport)) {
+			if (isConnected && !report.equals(this.lastReport)) {
 				this.lastReport = report;
 				CheckSimulation.this.writes++;
 				after(CheckSimulation.this.lags.nextInt(MAX_LAG), () -> publish(report));

@@ -110,6 +110,9 @@ class CutReplicaTests {
 		awaitUp("a");
 		this.second.cutOff.add("a");
 		awaitUp();
+		this.second.cutOff.clear();
+		awaitUp("a");
+		this.first.cutOff.clear();
 		await().atMost(BOUND).until(() -> unreachable().isEmpty());
 	}
 

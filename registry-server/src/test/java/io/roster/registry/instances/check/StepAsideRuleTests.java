@@ -98,6 +98,61 @@ class StepAsideRuleTests {
 	}
 
 	@ParameterizedTest
+	@MethodSource("seeds")
+	void aReplicaStaysAsideWhileTheMissedInstanceRestarts(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		Network network = (replica, instance, time, chance) -> {
+			boolean isRestarting = time >= 3 * MINUTE && time < 4 * MINUTE;
+			return (instance == 5 && (replica == owner || isRestarting)) ? Outcome.REFUSED : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(seed, 10, 2, 0, network);
+		assertThat(today.runUntil(4 * MINUTE - SECOND).down()).containsExactly(5);
+		assertThat(today.aside()).containsExactly(owner);
+		assertThat(today.runUntil(4 * MINUTE + CheckSimulation.INTERVAL + SECOND).down()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aReplicaStaysAsideWhileTheMissedInstanceIgnoresSomeConnections(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		Network network = (replica, instance, time, chance) -> {
+			boolean isIgnored = time >= MINUTE && chance < 0.05;
+			return (instance == 5 && (replica == owner || isIgnored)) ? Outcome.SILENT : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(seed, 10, 2, 0, network);
+		for (int time = MINUTE; time < 10 * MINUTE; time += SECOND) {
+			assertThat(today.runUntil(time).aside()).containsExactly(owner);
+		}
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aReplicaStaysAsideWhileEitherReplicaLosesZooKeeper(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		Network network = (replica, instance, time, chance) -> {
+			return (instance == 5 && replica == owner) ? Outcome.SILENT : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(seed, 10, 2, 0, network).runUntil(MINUTE);
+		List<String> results = List.copyOf(today.storedResults());
+		today.disconnect(1 - owner, 2 * SECOND);
+		today.runUntil(2 * MINUTE).disconnect(owner, 2 * SECOND);
+		assertThat(today.runUntil(3 * MINUTE).storedResults()).isEqualTo(results);
+		assertThat(today.down()).isEmpty();
+	}
+
+	@Test
+	void aReplicaReturnsFiveMinutesAfterTheMissedInstanceHasDied() {
+		int owner = ownerOf(5, 1, 2);
+		Network network = (replica, instance, time, chance) -> {
+			return (instance == 5 && (replica == owner || time >= MINUTE)) ? Outcome.REFUSED : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(1, 10, 2, 0, network);
+		assertThat(today.runUntil(6 * MINUTE - 5 * SECOND).aside()).containsExactly(owner);
+		assertThat(today.runUntil(6 * MINUTE + 5 * SECOND).aside()).isEmpty();
+		assertThat(today.down()).containsExactly(5);
+	}
+
+	@ParameterizedTest
 	@Tag("slow")
 	@MethodSource("seeds")
 	void sickInstancesAndDeadRacksDoNotHideAMissedInstance(long seed) {

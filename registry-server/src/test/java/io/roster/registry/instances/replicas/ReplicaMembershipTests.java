@@ -64,6 +64,19 @@ class ReplicaMembershipTests {
 		}
 	}
 
+	@Test
+	@Tag("slow")
+	void aReplicaTakesPartInComparisonsOnlyOnceItsChecksRun() {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				JoinedReplica running = new JoinedReplica(ensemble.connectString());
+				JoinedReplica starting = new JoinedReplica(ensemble.connectString())) {
+			await().atMost(BOUND).until(() -> running.replicas.reports().size() == 2);
+			assertThat(running.replicas.reportsOfOthers()).isEmpty();
+			starting.replicas.report(CheckReport.EMPTY);
+			await().atMost(BOUND).until(() -> running.replicas.reportsOfOthers().size() == 1);
+		}
+	}
+
 	private static boolean decides(ReplicaMembership replica, String registrationId) {
 		return replica.dutyFor(registrationId) == CheckDuty.DECIDE;
 	}
