@@ -1,28 +1,36 @@
 package io.roster.config.spring;
 
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
 
 import io.roster.config.spring.values.ImportedValues;
+import org.apache.commons.logging.Log;
 import org.apache.commons.logging.LogFactory;
 import org.apache.curator.framework.CuratorFramework;
 
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.cloud.zookeeper.config.ZookeeperConfigProperties;
+import org.springframework.cloud.zookeeper.config.ZookeeperPropertySource;
 import org.springframework.cloud.zookeeper.config.ZookeeperPropertySourceLocator;
 import org.springframework.cloud.zookeeper.config.ZookeeperPropertySources;
 import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.PropertySource;
 
 /**
  * The locator of a bootstrap context that has an import. Spring Cloud puts the located
  * sources above all others, so the copies that its own locator reads would hide each
  * pushed value. This locator returns the application's imports instead, and reads a copy
- * only of a znode that the application does not import.
+ * only of a znode that the application does not import, or may not read.
  */
 final class BootstrapLocator extends ZookeeperPropertySourceLocator {
+
+	private static final Log log = LogFactory.getLog(BootstrapLocator.class);
 
 	private final CuratorFramework client;
 
@@ -33,7 +41,7 @@ final class BootstrapLocator extends ZookeeperPropertySourceLocator {
 	private BootstrapLocator(CuratorFramework client, ZookeeperConfigProperties properties) {
 		super(client, properties);
 		this.client = client;
-		this.znodes = new ZookeeperPropertySources(properties, LogFactory.getLog(BootstrapLocator.class));
+		this.znodes = new ZookeeperPropertySources(properties, log);
 	}
 
 	@Override
@@ -52,9 +60,38 @@ final class BootstrapLocator extends ZookeeperPropertySourceLocator {
 			}
 			if (source != null) {
 				located.addPropertySource(source);
+				Predicate<String> unreadNames = ImportedValues.unreadNames(source);
+				if (unreadNames != null) {
+					located.addPropertySource(copy(path, unreadNames));
+				}
 			}
 		}
 		return located;
+	}
+
+	/**
+	 * A bean of the bootstrap context may have logged this client in, which gives it more
+	 * rights than the application's client has.
+	 */
+	private PropertySource<?> copy(String path, Predicate<String> unreadNames) {
+		Map<String, Object> values = new LinkedHashMap<>();
+		try {
+			ZookeeperPropertySource all = new ZookeeperPropertySource(path, this.client);
+			for (String name : all.getPropertyNames()) {
+				if (unreadNames.test(name)) {
+					values.put(name, all.getProperty(name));
+				}
+			}
+		}
+		catch (RuntimeException ex) {
+			log.debug("The bootstrap context cannot read " + path + " either", ex);
+		}
+		if (!values.isEmpty()) {
+			log.warn("Only the bootstrap context (bootstrap.yml) may read " + values.keySet() + " in " + path
+					+ ". The application uses these values, but they are neither pushed nor checked. "
+					+ "To change that, log in with roster.zookeeper.username and roster.zookeeper.password");
+		}
+		return new MapPropertySource(path + " (unchecked)", values);
 	}
 
 	/**

@@ -20,6 +20,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
 import org.apache.commons.logging.Log;
+import org.apache.commons.logging.LogFactory;
 import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -35,7 +36,7 @@ import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcesso
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.logging.DeferredLogFactory;
-import org.springframework.cloud.bootstrap.BootstrapApplicationListener;
+import org.springframework.cloud.bootstrap.BootstrapImportSelectorConfiguration;
 import org.springframework.cloud.zookeeper.CuratorFactory;
 import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.cloud.zookeeper.ZookeeperProperties;
@@ -118,7 +119,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			skipDuringAotProcessing(imports, sources);
 		}
 		else {
-			connectAndImport(environment, imports);
+			connectAndImport(environment, application, imports);
 		}
 	}
 
@@ -141,7 +142,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * Checks encrypted values and log levels here, because both are needed before any
 	 * bean exists.
 	 */
-	private void connectAndImport(ConfigurableEnvironment environment, List<PendingImport> imports) {
+	private void connectAndImport(ConfigurableEnvironment environment, SpringApplication application,
+			List<PendingImport> imports) {
 		ZookeeperProperties properties = Binder.get(environment)
 			.bindOrCreate(ZookeeperProperties.PREFIX, ZookeeperProperties.class);
 		for (PendingImport pending : imports) {
@@ -157,7 +159,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			this.bootstrap.register(CuratorFramework.class, InstanceSupplier.of(client));
 		}
 		ConfigState config = new ConfigState(imports.stream().map(PendingImport::getName).toList(), environment,
-				this::decrypt);
+				(text) -> decrypt(text, application));
 		this.bootstrap.register(ConfigState.class, InstanceSupplier.of(config));
 		replaceSources(imports, environment.getPropertySources(), config);
 		ZnodeAccess access = Objects.requireNonNullElseGet(this.bootstrap.getOrElse(ZnodeAccess.class, null),
@@ -165,10 +167,14 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		ClientTls tls = this.bootstrap.getOrElse(ClientTls.class, null);
 		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
 		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values().contexts());
-		config.start(read(mirrors, imports, properties, new TestEnvironment(environment).isTest()));
+		config.start(read(mirrors, imports, properties, config));
+		boolean isBootstrap = application.getAllSources().contains(BootstrapImportSelectorConfiguration.class);
 		StartCheck check;
 		try {
-			check = new StartCheck(config, new ValueHistory(client), new FallbackRule(config, new PeerReports(client)));
+			// The bootstrap context cannot use its own TextEncryptor yet, so only the
+			// application's import decides whether the start fails.
+			FallbackRule rule = isBootstrap ? null : new FallbackRule(config, new PeerReports(client));
+			check = new StartCheck(config, new ValueHistory(client), rule);
 			config.bootstrapReaders().forEach(check::check);
 		}
 		catch (RuntimeException ex) {
@@ -176,7 +182,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			client.close();
 			throw ex;
 		}
-		if (environment.getPropertySources().contains(BootstrapApplicationListener.BOOTSTRAP_PROPERTY_SOURCE_NAME)) {
+		if (isBootstrap) {
 			mirrors.coordination().close();
 			prepareBootstrapContext(environment.getPropertySources(), imports, config, client);
 			return;
@@ -200,6 +206,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			registerClientBean(event.getApplicationContext(), client);
 			ConfigurableListableBeanFactory beans = event.getApplicationContext().getBeanFactory();
 			beans.addBeanPostProcessor(new BootstrapLocator.Replacement(beans, client));
+			beans.registerSingleton("rosterBootstrapBeans", new BootstrapBeans(beans));
 		});
 	}
 
@@ -212,12 +219,23 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * Spring Cloud's own decryption is not used, because its first result would override
 	 * all later versions of the value.
 	 */
-	private String decrypt(String text) {
+	private String decrypt(String text, SpringApplication application) {
+		TextEncryptor inherited = BootstrapBeans.find(application, TextEncryptor.class);
+		if (inherited != null) {
+			try {
+				return inherited.decrypt(text);
+			}
+			catch (RuntimeException ex) {
+				// The application may have another key.
+				LogFactory.getLog(ConfigImportReader.class).debug("The bootstrap context cannot decrypt a value", ex);
+			}
+		}
 		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
 	}
 
 	private StoredValues read(ConfigMirrors mirrors, List<PendingImport> imports, ZookeeperProperties properties,
-			boolean inTest) {
+			ConfigState config) {
+		boolean inTest = new TestEnvironment(config.environment()).isTest();
 		CuratorFramework client = mirrors.coordination().client();
 		List<String> requiredContexts = imports.stream()
 			.filter((pending) -> !pending.resource.optional)
@@ -232,6 +250,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 						throw new IllegalStateException(denial);
 					}
 					this.log.error("The configuration in znode " + context + " was not read. " + denial);
+					config.markIncomplete(context);
 				});
 			}
 			String address = properties.getConnectString();

@@ -1,9 +1,11 @@
 package io.roster.config.spring;
 
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.ConfigBeans.Mutable;
@@ -16,6 +18,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.apache.curator.utils.CloseableUtils;
+import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -42,6 +45,9 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.security.crypto.encrypt.TextEncryptor;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -56,6 +62,8 @@ import static org.awaitility.Awaitility.await;
 class ConfigShapesTests {
 
 	private static final String IMPORT = "spring.config.import: ['optional:zookeeper:']";
+
+	private static final TextEncryptor ENCRYPTOR = new OwnEncryptor();
 
 	private static LocalEnsemble ensemble;
 
@@ -143,6 +151,87 @@ class ConfigShapesTests {
 			context.getBean(ContextRefresher.class).refresh();
 			assertThat(bean(context).getNumber()).isEqualTo(9);
 			await().until(() -> operator.shown("mutable.number").equals("in use"));
+		}
+	}
+
+	@Test
+	void theEncryptorOfTheBootstrapContextDecryptsStoredAndPushedValues() throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "sealed", true);
+		operator.write("mutable.number={cipher}" + ENCRYPTOR.encrypt("8"));
+		List<String> bootstrapYml = List.of(address(), IMPORT, bootstrapSource(OwnEncryptor.class));
+		try (ConfigurableApplicationContext running = bootstrap("sealed", bootstrapYml, List.of())) {
+			assertThat(bean(running).getNumber()).isEqualTo(8);
+			operator.push("mutable.number={cipher}" + ENCRYPTOR.encrypt("9"));
+			assertThat(bean(running).getNumber()).isEqualTo(9);
+			assertThat(operator.shown("mutable.number")).isEqualTo("in use");
+			running.getBean(ContextRefresher.class).refresh();
+			try (ConfigurableApplicationContext next = bootstrap("sealed", bootstrapYml, List.of())) {
+				assertThat(List.of(running, next)).allMatch((each) -> bean(each).getNumber() == 9);
+			}
+		}
+	}
+
+	@Test
+	void theLoginOfTheBootstrapContextReadsAProtectedZnode(CapturedOutput output) throws Exception {
+		operator("closed").write("mutable.number=8");
+		protect("/config/closed/mutable.number", "/config/closed");
+		try (ConfigurableApplicationContext context = bootstrap("closed",
+				List.of(address(), IMPORT, bootstrapSource(OwnLogin.class)), List.of())) {
+			assertThat(bean(context).getNumber()).isEqualTo(8);
+			assertThat(output).containsOnlyOnce("neither pushed nor checked");
+			context.getBean(ContextRefresher.class).refresh();
+			assertThat(bean(context).getNumber()).isEqualTo(8);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void theValuesBesideAProtectedValueAreStillPushed(boolean logsIn) throws Exception {
+		String name = "partly-" + logsIn;
+		ConfigOperator operator = operator(name);
+		operator.write("mutable.number=8", "mutable.label=stored");
+		protect("/config/" + name + "/mutable.label");
+		try (ConfigurableApplicationContext context = bootstrap(name,
+				List.of(address(), IMPORT, logsIn ? bootstrapSource(OwnLogin.class) : ""),
+				List.of("mutable.number: 1", "mutable.label: own"))) {
+			assertThat(bean(context).getLabel()).isEqualTo(logsIn ? "stored" : "own");
+			operator.push("mutable.number=9");
+			assertThat(bean(context).getNumber()).isEqualTo(9);
+			operator.push("mutable.number");
+			assertThat(bean(context).getNumber()).isEqualTo(1);
+		}
+	}
+
+	@Test
+	void aValueThatACopyOfSpringCloudHidesIsOverridden() throws Exception {
+		ConfigOperator operator = operator("frozen");
+		operator.write("mutable.number=8");
+		Thread.currentThread().setContextClassLoader(new FilteredClassLoader(ConfigServerInstanceProvider.class));
+		// In this file, the property switches on a bootstrap context only for a refresh.
+		Path file = Files.write(this.folder.resolve("application.yml"),
+				List.of(IMPORT, "spring.cloud.bootstrap.enabled: true"));
+		try (ConfigurableApplicationContext context = application().run("--spring.application.name=frozen",
+				"--spring.config.additional-location=" + file, "--spring.cloud.config.enabled=false",
+				"--spring.cloud.bootstrap.additional-location=optional:classpath:bootstrap.yml",
+				"--spring.cloud.zookeeper.config.enabled=true",
+				"--spring.cloud.zookeeper.connect-string=" + ensemble.connectString())) {
+			context.getBean(ContextRefresher.class).refresh();
+			operator.push("mutable.number=9");
+			assertThat(bean(context).getNumber()).isEqualTo(8);
+			assertThat(operator.shown("mutable.number")).startsWith("overridden");
+		}
+	}
+
+	@Test
+	void anOwnPropertySourceNamedBootstrapDoesNotStopPushes() throws Exception {
+		StandardEnvironment environment = new StandardEnvironment();
+		environment.getPropertySources().addLast(new MapPropertySource("bootstrap", Map.of()));
+		SpringApplication application = application();
+		application.setEnvironment(environment);
+		try (ConfigurableApplicationContext context = application.run("--spring.application.name=named",
+				"--spring.config.import=zookeeper:", "--spring.cloud.zookeeper.config.enabled=true")) {
+			operator("named").push("mutable.number=9");
+			assertThat(bean(context).getNumber()).isEqualTo(9);
 		}
 	}
 
@@ -240,6 +329,23 @@ class ConfigShapesTests {
 		return context;
 	}
 
+	private static String bootstrapSource(Class<?> configuration) {
+		return "spring.cloud.bootstrap.sources: " + configuration.getName();
+	}
+
+	private static void protect(String... paths) throws Exception {
+		logIn(client);
+		for (String path : paths) {
+			client.setACL().withACL(ZooDefs.Ids.CREATOR_ALL_ACL).forPath(path);
+		}
+	}
+
+	private static void logIn(CuratorFramework curator) throws Exception {
+		curator.getZookeeperClient()
+			.getZooKeeper()
+			.addAuthInfo("digest", "shop:example".getBytes(StandardCharsets.UTF_8));
+	}
+
 	private static Mutable bean(ConfigurableApplicationContext context) {
 		return context.getBean(Mutable.class);
 	}
@@ -277,6 +383,30 @@ class ConfigShapesTests {
 	@Configuration(proxyBeanMethods = false)
 	@EnableConfigurationProperties(Mutable.class)
 	static class Beans {
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OwnEncryptor implements TextEncryptor {
+
+		@Override
+		public String encrypt(String text) {
+			return "sealed-" + text;
+		}
+
+		@Override
+		public String decrypt(String text) {
+			return text.substring("sealed-".length());
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class OwnLogin {
+
+		OwnLogin(CuratorFramework curator) throws Exception {
+			logIn(curator);
+		}
 
 	}
 

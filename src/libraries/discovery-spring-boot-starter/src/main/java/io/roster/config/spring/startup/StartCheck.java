@@ -53,7 +53,7 @@ public final class StartCheck {
 
 	private final List<PropertyReader> passedReaders = new CopyOnWriteArrayList<>();
 
-	private final FallbackRule rule;
+	private final @Nullable FallbackRule rule;
 
 	private volatile boolean started;
 
@@ -63,8 +63,9 @@ public final class StartCheck {
 	/**
 	 * Creates a check, and immediately asks ZooKeeper which values have a history, as
 	 * described for {@link #listHistory()}.
+	 * @param rule the rule for falling back, or {@code null} if any fallback is allowed
 	 */
-	public StartCheck(ConfigState config, ValueHistory history, FallbackRule rule) {
+	public StartCheck(ConfigState config, ValueHistory history, @Nullable FallbackRule rule) {
 		this.config = config;
 		this.history = history;
 		this.rule = rule;
@@ -136,7 +137,10 @@ public final class StartCheck {
 			}
 		}
 		CheckResult result = replay(readers);
-		String violation = (result != null) ? this.rule.findViolation(result, readers).orElse(null) : null;
+		String violation = null;
+		if (result != null && this.rule != null) {
+			violation = this.rule.findViolation(result, readers).orElse(null);
+		}
 		if (violation != null && !this.started) {
 			this.startFailure = violation;
 		}

@@ -116,6 +116,14 @@ public final class ConfigState {
 	}
 
 	/**
+	 * Records that ZooKeeper has denied access to a context, or to some of its values.
+	 */
+	public void markIncomplete(String context) {
+		this.values.markIncomplete(context,
+				(name) -> !this.stored.values().containsKey(new ValueAddress(context, name)));
+	}
+
+	/**
 	 * Returns the decrypted text of each version, omitting deletions. A text that cannot
 	 * be decrypted is returned unchanged.
 	 */

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 import org.apache.curator.utils.ZKPaths;
@@ -36,6 +38,8 @@ public final class ImportedValues {
 	 */
 	private final ThreadLocal<@Nullable Map<ValueAddress, String>> trialValues = ThreadLocal.withInitial(() -> null);
 
+	private final Map<String, Predicate<String>> unreadNamesByContext = new ConcurrentHashMap<>();
+
 	private volatile Map<ValueAddress, String> used = Map.of();
 
 	/**
@@ -55,11 +59,14 @@ public final class ImportedValues {
 
 	/**
 	 * Returns the context whose values a source has, if the source is named after a
-	 * znode. Spring Cloud's bootstrap adds a prefix to the name of each located source.
+	 * znode. Spring Cloud's bootstrap adds a prefix to the name of each located source. A
+	 * located source has the values of the context only if it wraps an import. Otherwise
+	 * it is a copy, which hides the pushed values.
 	 */
 	public static String contextOf(PropertySource<?> source) {
 		String name = source.getName();
-		return toContextPath(name.startsWith(LOCATED_PREFIX) ? name.substring(LOCATED_PREFIX.length()) : name);
+		boolean isLocatedImport = name.startsWith(LOCATED_PREFIX) && source.getSource() instanceof ImportedValues;
+		return toContextPath(isLocatedImport ? name.substring(LOCATED_PREFIX.length()) : name);
 	}
 
 	/**
@@ -67,7 +74,7 @@ public final class ImportedValues {
 	 * wrapper of that source.
 	 */
 	public static boolean isImport(PropertySource<?> source) {
-		return toContextPath(source.getName()).equals(source.getSource());
+		return source.getSource() instanceof ImportedValues && !source.getName().startsWith(LOCATED_PREFIX);
 	}
 
 	/**
@@ -77,9 +84,27 @@ public final class ImportedValues {
 	public static @Nullable PropertySource<?> find(ConfigurableEnvironment environment, String path) {
 		return environment.getPropertySources()
 			.stream()
-			.filter((source) -> isImport(source) && toContextPath(path).equals(source.getSource()))
+			.filter((source) -> isImport(source) && toContextPath(path).equals(contextOf(source)))
 			.findFirst()
 			.orElse(null);
+	}
+
+	/**
+	 * Returns a test for the names of the values that an import could not read, or
+	 * {@code null} if the import was read completely.
+	 */
+	public static @Nullable Predicate<String> unreadNames(PropertySource<?> source) {
+		if (source.getSource() instanceof ImportedValues values) {
+			return values.unreadNamesByContext.get(contextOf(source));
+		}
+		return null;
+	}
+
+	/**
+	 * Sets the result of {@link #unreadNames} for the import of a context.
+	 */
+	public void markIncomplete(String context, Predicate<String> unreadNames) {
+		this.unreadNamesByContext.put(context, unreadNames);
 	}
 
 	public Set<String> contexts() {
@@ -197,14 +222,18 @@ public final class ImportedValues {
 
 	/**
 	 * The property source of one context. Returns the current thread's trial values
-	 * during a trial, and otherwise the values in use.
+	 * during a trial, and otherwise the values in use. Wrappers expose the same
+	 * {@linkplain #getSource() source object}, which therefore identifies an import.
 	 */
-	private final class Source extends EnumerablePropertySource<String> {
+	private final class Source extends EnumerablePropertySource<ImportedValues> {
+
+		private final String context;
 
 		private volatile String[] names = {};
 
 		Source(String path) {
-			super(path, toContextPath(path));
+			super(path, ImportedValues.this);
+			this.context = toContextPath(path);
 		}
 
 		@Override
@@ -215,7 +244,7 @@ public final class ImportedValues {
 		@Override
 		public @Nullable Object getProperty(String name) {
 			return Objects.requireNonNullElse(ImportedValues.this.trialValues.get(), used())
-				.get(new ValueAddress(getSource(), name));
+				.get(new ValueAddress(this.context, name));
 		}
 
 	}
