@@ -7,6 +7,8 @@ import java.net.UnknownHostException;
 import java.util.Set;
 import java.util.function.IntPredicate;
 
+import io.roster.http.client.HostNameCache;
+
 /**
  * The policy that determines which addresses a health check may call. A client that
  * registers an instance chooses its address, so a check must not reach endpoints that
@@ -28,7 +30,7 @@ record ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts, Resolver res
 			"100.100.100.200", "168.63.129.16");
 
 	ProbeAddresses(boolean allowLoopback, IntPredicate ownPorts) {
-		this(allowLoopback, ownPorts, InetAddress::getByName);
+		this(allowLoopback, ownPorts, new HostNameCache(System::nanoTime)::resolve);
 	}
 
 	/**

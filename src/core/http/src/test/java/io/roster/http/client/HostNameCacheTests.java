@@ -1,16 +1,19 @@
 package io.roster.http.client;
 
 import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** Uses a process of its own, because the JDK reads the limit only once. */
@@ -20,7 +23,7 @@ class HostNameCacheTests {
 	private static final Duration LESS_THAN_THE_DEFAULT = Duration.ofSeconds(25);
 
 	@Test
-	void aNameThatMovesIsResolvedAgain(@TempDir Path folder) throws Exception {
+	void aNameThatMovesIsResolvedAgainAndOutlastsAShortFailure(@TempDir Path folder) throws Exception {
 		Path log = folder.resolve("log");
 		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
 				"-Djdk.net.hosts.file=" + folder.resolve("hosts"), "-cp", System.getProperty("java.class.path"),
@@ -42,11 +45,21 @@ class HostNameCacheTests {
 		public static void main(String[] args) throws Exception {
 			HostNameCache.limit();
 			Path hosts = Path.of(System.getProperty("jdk.net.hosts.file"));
+			AtomicLong time = new AtomicLong();
+			HostNameCache cache = new HostNameCache(time::get);
 			for (String address : new String[] { "127.0.0.2", "127.0.0.3" }) {
 				Files.writeString(hosts, address + " node.example");
 				await().atMost(LESS_THAN_THE_DEFAULT)
-					.until(() -> InetAddress.getByName("node.example").getHostAddress().equals(address));
+					.until(() -> cache.resolve("node.example").getHostAddress().equals(address));
 			}
+			Files.writeString(hosts, "");
+			await().atMost(LESS_THAN_THE_DEFAULT)
+				.untilAsserted(() -> assertThatExceptionOfType(UnknownHostException.class)
+					.isThrownBy(() -> InetAddress.getByName("node.example")));
+			time.addAndGet(TimeUnit.SECONDS.toNanos(29));
+			assertThat(cache.resolve("node.example").getHostAddress()).isEqualTo("127.0.0.3");
+			time.addAndGet(TimeUnit.SECONDS.toNanos(1));
+			assertThatExceptionOfType(UnknownHostException.class).isThrownBy(() -> cache.resolve("node.example"));
 		}
 
 	}
