@@ -93,6 +93,7 @@
                 <include>io/roster/ensemble/RefusingPort.class</include>
                 <include>io/roster/ensemble/TcpProxy*</include>
                 <include>io/roster/ensemble/TestCertificates*</include>
+                <include>io/roster/ensemble/UnreportedDisconnect.class</include>
               </includes>
             </configuration>
           </execution>

@@ -267,7 +267,7 @@ public final class Coordination implements AutoCloseable {
 	 */
 	public boolean checkEventThread() {
 		Optional<Duration> lowestAge = this.mirrors.stream()
-			.filter((mirror) -> mirror.handle() != null)
+			.filter(SubtreeMirror::isInSync)
 			.map(Mirror::age)
 			.min(Comparator.naturalOrder());
 		boolean isBlocked = lowestAge.isPresent() && lowestAge.get().compareTo(BLOCKED_THRESHOLD) > 0;
@@ -408,6 +408,11 @@ public final class Coordination implements AutoCloseable {
 		@Override
 		public void onClosed(SubtreeMirror mirror) {
 			Coordination.this.mirrors.remove(mirror);
+		}
+
+		@Override
+		public void onHandleShared() {
+			Coordination.this.clientIsShared = true;
 		}
 
 		@Override

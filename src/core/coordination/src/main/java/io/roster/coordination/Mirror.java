@@ -194,8 +194,9 @@ public interface Mirror extends AutoCloseable {
 	 * effect.
 	 * <p>
 	 * Other watches of the client are not affected. So if the program has passed in or
-	 * obtained the {@linkplain Coordination#client() client}, the server keeps sending
-	 * the subtree's events until the connection ends, and the client drops them.
+	 * obtained the {@linkplain Coordination#client() client} or a {@linkplain #handle()
+	 * handle}, the server keeps sending the subtree's events until the connection ends,
+	 * and the client drops them.
 	 */
 	@Override
 	void close();

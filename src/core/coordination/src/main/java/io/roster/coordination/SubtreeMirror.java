@@ -19,8 +19,6 @@ import io.roster.coordination.read.ReadRetry;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.WatchedEvent;
 import org.apache.zookeeper.Watcher;
-import org.apache.zookeeper.Watcher.Event.EventType;
-import org.apache.zookeeper.Watcher.Event.KeeperState;
 import org.apache.zookeeper.ZooKeeper;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -73,6 +71,9 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 
 	/** The watch that has not ended yet, if any. */
 	private volatile @Nullable Watch watch;
+
+	/** The newest watch. Its watcher stays in the client when the watch ends. */
+	private volatile @Nullable Watch newestWatch;
 
 	private volatile boolean closed;
 
@@ -149,7 +150,7 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 
 	@Override
 	public boolean stale() {
-		return handle() == null || this.lastContact.isTooOld();
+		return !isInSync() || this.lastContact.isTooOld();
 	}
 
 	@Override
@@ -166,7 +167,16 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 	@Override
 	public @Nullable ZooKeeper handle() {
 		Watch current = this.watch;
-		return (current != null && current.inSync()) ? current.handle() : null;
+		if (current == null || !current.inSync()) {
+			return null;
+		}
+		this.owner.onHandleShared();
+		return current.handle();
+	}
+
+	boolean isInSync() {
+		Watch current = this.watch;
+		return current != null && current.inSync();
 	}
 
 	@Override
@@ -205,11 +215,16 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 		this.watch = null;
 		this.listeners.clear();
 		this.owner.onClosed(this);
-		if (last != null) {
-			last.remove(this.owner::mayWatch);
-		}
+		removeWatcher();
 		this.firstSnapshot
 			.completeExceptionally(new IllegalStateException("The mirror of " + this.root + " is closed"));
+	}
+
+	private void removeWatcher() {
+		Watch newest = this.newestWatch;
+		if (newest != null) {
+			newest.remove(this.owner::mayWatch);
+		}
 	}
 
 	/**
@@ -245,12 +260,13 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 	private void startWatch(ZooKeeper handle) {
 		Watch next = createWatch(handle);
 		this.watch = next;
+		this.newestWatch = next;
 		next.start();
 		if (this.closed) {
 			// A concurrent close() may have found no watch to remove.
 			next.cancel();
 			this.watch = null;
-			next.remove(this.owner::mayWatch);
+			removeWatcher();
 		}
 	}
 
@@ -376,7 +392,7 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 		// This way, subscribe() never waits for a listener.
 		while (this.listeners.hasNewSubscribers() && this.lock.tryLock()) {
 			try {
-				this.listeners.notifyNewSubscribers(this.content.initialEvents(handle() != null));
+				this.listeners.notifyNewSubscribers(this.content.initialEvents(isInSync()));
 			}
 			finally {
 				this.lock.unlock();
@@ -386,11 +402,21 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 
 	private void onEvent(ZooKeeper handle, WatchedEvent event) {
 		Watch current = this.watch;
-		if (event.getType() == EventType.None && event.getState() == KeeperState.SyncConnected) {
-			this.owner.scheduleAttach(this);
-		}
-		else if (current != null && current.handle() == handle) {
+		if (current != null && current.handle() == handle) {
 			current.onEvent(event);
+		}
+		if (Watch.isNewConnection(event)) {
+			onNewConnection();
+		}
+	}
+
+	private void onNewConnection() {
+		if (this.closed) {
+			// The removal was not sent, or was lost with the connection.
+			removeWatcher();
+		}
+		else {
+			this.owner.scheduleAttach(this);
 		}
 	}
 
@@ -419,6 +445,11 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 		void scheduleAttach(SubtreeMirror mirror);
 
 		void onClosed(SubtreeMirror mirror);
+
+		/**
+		 * Reports that the program has obtained the handle, and may set watches with it.
+		 */
+		void onHandleShared();
 
 		/**
 		 * Returns whether the program or an open mirror may be watching the path.

@@ -37,6 +37,9 @@ abstract class Watch implements WatchRequests.Sender {
 	private static final Set<KeeperState> CONNECTION_LOST = EnumSet.of(KeeperState.Disconnected, KeeperState.Expired,
 			KeeperState.Closed, KeeperState.AuthFailed);
 
+	private static final Set<KeeperState> CONNECTED = EnumSet.of(KeeperState.SyncConnected,
+			KeeperState.ConnectedReadOnly);
+
 	protected final ZooKeeper handle;
 
 	protected final Watcher watcher;
@@ -149,10 +152,25 @@ abstract class Watch implements WatchRequests.Sender {
 				this.lastContact.record();
 				onNodeEvent(event);
 			}
-			else if (CONNECTION_LOST.contains(event.getState())) {
+			else if (CONNECTION_LOST.contains(event.getState()) || revealsLostConnection(event)) {
 				fail(Code.CONNECTIONLOSS);
 			}
 		});
+	}
+
+	/**
+	 * The client does not always report {@code Disconnected}. If the local removal of any
+	 * watch fails with the connection, its event has that state, and
+	 * {@code ClientCnxn.EventThread} drops the real event as a duplicate. The event of a
+	 * new connection precedes all its responses, so a watch that the server has already
+	 * confirmed belongs to an earlier connection.
+	 */
+	private boolean revealsLostConnection(WatchedEvent event) {
+		return isNewConnection(event) && this.state.get() != State.SETTING_WATCH;
+	}
+
+	static boolean isNewConnection(WatchedEvent event) {
+		return event.getType() == EventType.None && CONNECTED.contains(event.getState());
 	}
 
 	protected abstract void onNodeEvent(WatchedEvent event);
@@ -266,6 +284,9 @@ abstract class Watch implements WatchRequests.Sender {
 	 * A server can only remove a watch for all of the client's watchers of a path. So if
 	 * other watchers may exist, only this watcher is removed from the client. The
 	 * server's watch then ends with the connection, and the client drops its events.
+	 * <p>
+	 * If the request fails, the watcher stays in the client. A local removal would
+	 * {@linkplain #revealsLostConnection hide the loss of the connection} from Curator.
 	 * @param isWatchedByOthers tests whether a path may have other watchers
 	 */
 	final void remove(Predicate<String> isWatchedByOthers) {
@@ -277,10 +298,10 @@ abstract class Watch implements WatchRequests.Sender {
 		for (String path : watchedPaths()) {
 			// Servers before 3.9 do not know the persistent types, and log an error.
 			if (isWatchedByOthers.test(path)) {
-				this.handle.removeWatches(path, this.watcher, WatcherType.Any, true, ignoreResult, null);
+				this.handle.removeWatches(path, this.watcher, WatcherType.Any, false, ignoreResult, null);
 			}
 			else {
-				this.handle.removeAllWatches(path, WatcherType.Any, true, ignoreResult, null);
+				this.handle.removeAllWatches(path, WatcherType.Any, false, ignoreResult, null);
 			}
 		}
 	}

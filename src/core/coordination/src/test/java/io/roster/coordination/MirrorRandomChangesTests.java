@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 
@@ -21,6 +22,7 @@ import io.roster.coordination.path.Paths;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.zookeeper.Watcher.WatcherType;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.awaitility.Awaitility;
@@ -32,13 +34,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Compares distant mirrors of each kind with ZooKeeper's transactions, while the tree
- * changes without a pause. {@code -Dmirror.seeds} sets the number of histories. A seed
- * repeats the changes and the delay, but not their timing.
+ * changes without a pause, and other mirrors of the client are opened and closed.
+ * {@code -Dmirror.seeds} sets the number of histories. A seed repeats the changes and the
+ * delay, but not their timing.
  */
 @Tag("slow")
 class MirrorRandomChangesTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
+
+	private static final String OWN_WATCH = "/watched-by-the-program";
 
 	private static final List<MirrorOptions> KINDS = List.of(MirrorOptions.namesOnly(), MirrorOptions.withData(),
 			MirrorOptions.onDemand(UnaryOperator.identity()), MirrorOptions.subtreesOnDemand());
@@ -78,11 +83,27 @@ class MirrorRandomChangesTests {
 	private void readAndReconnect(ChangingTree tree, TcpProxy link) {
 		for (String part : ChangingTree.PARTS) {
 			this.observers.forEach((each) -> each.mirror.read(part));
+			this.observers.forEach(Observer::replaceNeighbour);
 			changeUntil(tree, () -> this.observers.stream().allMatch((each) -> each.parts.contains(part)));
 		}
-		link.breakConnections();
-		changeUntil(tree, () -> this.observers.stream().allMatch((each) -> each.fullReads() > 1));
+		breakConnections(tree, link, Observer::replaceNeighbour);
+		breakConnections(tree, link, Observer::removeOwnWatch);
 		tree.change(1);
+	}
+
+	/** The requests of the action are in flight when the connections break. */
+	private void breakConnections(ChangingTree tree, TcpProxy link, Consumer<Observer> action) {
+		Map<Observer, Integer> fullReads = new HashMap<>();
+		this.observers.forEach((each) -> fullReads.put(each, each.fullReads()));
+		link.keepRequests();
+		this.observers.forEach(action);
+		link.cut();
+		tree.change(3);
+		link.mend();
+		changeUntil(tree,
+				() -> fullReads.entrySet()
+					.stream()
+					.allMatch((before) -> before.getKey().fullReads() > before.getValue()));
 	}
 
 	private void changeUntil(ChangingTree tree, BooleanSupplier condition) {
@@ -126,6 +147,8 @@ class MirrorRandomChangesTests {
 
 		private final Mirror mirror;
 
+		private Mirror neighbour;
+
 		Observer(ChangingTree tree, TcpProxy link, MirrorOptions options, boolean eventsHaveZxids) throws Exception {
 			this.tree = tree;
 			this.eventsHaveZxids = eventsHaveZxids;
@@ -134,6 +157,20 @@ class MirrorRandomChangesTests {
 			this.coordination = Coordination.over(this.client);
 			this.mirror = this.coordination.mirror(tree.root(), options);
 			this.mirror.subscribe(this::onEvent);
+			this.neighbour = this.coordination.mirror("/neighbour", options);
+			this.client.checkExists().watched().forPath(OWN_WATCH);
+		}
+
+		/** Closes another mirror of the same client, and opens the next. */
+		void replaceNeighbour() {
+			this.neighbour.close();
+			this.neighbour = this.coordination.mirror("/neighbour", this.mirror.options());
+		}
+
+		/** If this request is lost, the client reports no {@code Disconnected}. */
+		void removeOwnWatch() {
+			this.handle.removeAllWatches(OWN_WATCH, WatcherType.Any, true, (rc, path, context) -> {
+			}, null);
 		}
 
 		private void onEvent(MirrorEvent event) {

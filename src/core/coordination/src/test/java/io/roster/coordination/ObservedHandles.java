@@ -3,6 +3,7 @@ package io.roster.coordination;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 
@@ -35,8 +36,15 @@ final class ObservedHandles implements ZookeeperFactory {
 	private volatile Consumer<String> beforeRequest = (request) -> {
 	};
 
+	private volatile @Nullable Handle newest;
+
 	ObservedHandles(boolean undated) {
 		this.undated = undated;
+	}
+
+	/** The paths for which the newest handle has a recursive watcher. */
+	List<String> recursiveWatches() {
+		return Objects.requireNonNull(this.newest).recursiveWatches();
 	}
 
 	/** Such as "getData /a", in order. */
@@ -87,13 +95,19 @@ final class ObservedHandles implements ZookeeperFactory {
 	@Override
 	public ZooKeeper newZooKeeper(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly)
 			throws IOException {
-		return new Handle(connectString, sessionTimeout, watcher, canBeReadOnly);
+		Handle handle = new Handle(connectString, sessionTimeout, watcher, canBeReadOnly);
+		this.newest = handle;
+		return handle;
 	}
 
 	private final class Handle extends ZooKeeper {
 
 		Handle(String connectString, int sessionTimeout, Watcher watcher, boolean canBeReadOnly) throws IOException {
 			super(connectString, sessionTimeout, watcher, canBeReadOnly);
+		}
+
+		List<String> recursiveWatches() {
+			return getPersistentRecursiveWatches();
 		}
 
 		private void note(String request) {

@@ -26,6 +26,7 @@ import io.roster.discovery.Layout;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.Loggers;
 import io.roster.ensemble.TcpProxy;
+import io.roster.ensemble.UnreportedDisconnect;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
@@ -107,6 +108,20 @@ class RegistrarOutageTests {
 		this.proxy.mend();
 		assertThat(registration.registered().get(30, TimeUnit.SECONDS)).isEqualTo(FIRST);
 		this.application.awaitIds("bikesvc", FIRST);
+		assertThat(this.stranger.checkExists().forPath(this.root).getCversion()).isOne();
+	}
+
+	@Test
+	void aLostAnswerIsResolvedIfTheClientReportsNoDisconnect() throws Exception {
+		this.stranger.create().forPath(this.root, new byte[0]);
+		ZooKeeper handle = this.application.coordination.client().getZookeeperClient().getZooKeeper();
+		UnreportedDisconnect disconnect = new UnreportedDisconnect(handle, this.proxy);
+		this.proxy.keepAnswers();
+		Registration registration = register();
+		this.observer.awaitIds("bikesvc", FIRST);
+		disconnect.cut();
+		this.proxy.mend();
+		assertThat(registration.registered().get(30, TimeUnit.SECONDS)).isEqualTo(FIRST);
 		assertThat(this.stranger.checkExists().forPath(this.root).getCversion()).isOne();
 	}
 

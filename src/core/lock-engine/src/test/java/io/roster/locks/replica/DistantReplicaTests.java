@@ -9,6 +9,7 @@ import java.util.concurrent.FutureTask;
 
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
+import io.roster.ensemble.UnreportedDisconnect;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.Lease;
@@ -52,6 +53,26 @@ class DistantReplicaTests {
 				return distantWork.isDone();
 			});
 			distantWork.get();
+		}
+	}
+
+	@Test
+	void grantsALockThatWasReleasedDuringADisconnectThatTheClientDoesNotReport() throws Exception {
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				TcpProxy link = new TcpProxy(ensemble.connectString());
+				TestReplica near = TestReplica.start(ensemble);
+				TestReplica distant = TestReplica.start(link.connectString())) {
+			UUID holder = UUID.randomUUID();
+			UUID waiter = UUID.randomUUID();
+			near.held("invoice", holder);
+			distant.waiting("invoice", waiter);
+			new UnreportedDisconnect(distant.coordination.client().getZookeeperClient().getZooKeeper(), link).cut();
+			near.release("invoice", holder);
+			link.mend();
+			Awaitility.await()
+				.atMost(Duration.ofSeconds(30))
+				.until(() -> TestReplica.get(distant.acquire("invoice", waiter, Duration.ofSeconds(20))),
+						AcquireResult.Held.class::isInstance);
 		}
 	}
 
