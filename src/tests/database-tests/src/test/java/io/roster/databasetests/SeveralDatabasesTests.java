@@ -71,6 +71,11 @@ class SeveralDatabasesTests {
 
 	private static Store orders;
 
+	/** Its connections report a read-only transaction, but permit writes in it. */
+	private static DriverManagerDataSource lenientSource;
+
+	private static JdbcTemplate lenientLedger;
+
 	private static ConfigurableApplicationContext application;
 
 	private static Bookings bookings;
@@ -85,6 +90,8 @@ class SeveralDatabasesTests {
 			.setObjectStoreDir(transactionLog.toString());
 		ledger = new Store(Database.Product.POSTGRESQL, "org.postgresql.xa.PGXADataSource");
 		orders = new Store(Database.Product.H2, "org.h2.jdbcx.JdbcDataSource");
+		lenientSource = new DriverManagerDataSource(ledger.database.url() + "&readOnlyMode=ignore");
+		lenientLedger = new JdbcTemplate(lenientSource);
 		StandardEnvironment environment = new StandardEnvironment();
 		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
 				"spring.main.banner-mode=off");
@@ -238,6 +245,55 @@ class SeveralDatabasesTests {
 		assertThat(isPaid(orders)).isFalse();
 	}
 
+	@Test
+	void aJoinedConnectionThatOnlyReportsReadOnlyIsCheckedAfterAQueryInAnotherDatabase() {
+		inReadOnlyTransaction(manager("lenientLedger"), () -> {
+			read(orders.local);
+			bookings.inLenientLedger(this.invoice, () -> pay(lenientLedger));
+		});
+		assertThat(isPaid(ledger)).isTrue();
+		assertThat(hasToken(ledger)).isTrue();
+	}
+
+	@Test
+	void aJoinedConnectionThatOnlyReportsReadOnlyRejectsAStaleHolder() {
+		acceptLaterHolder(ledger);
+		Runnable call = () -> bookings.inLenientLedger(this.invoice, () -> pay(lenientLedger));
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> inTransaction("orders", () -> inReadOnlyTransaction(manager("lenientLedger"), call)));
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> inReadOnlyTransaction(manager("lenientLedger"), () -> inTransaction("orders", call)));
+		assertThat(isPaid(ledger)).isFalse();
+	}
+
+	@Test
+	void aMethodWithoutATransactionOfItsOwnIsCheckedInTheInnermostEvenIfThatIsReadOnly() {
+		acceptLaterHolder(ledger);
+		Runnable call = () -> bookings.inCallersTransaction(this.invoice, () -> pay(lenientLedger));
+		for (PlatformTransactionManager manager : List.of(manager("lenientLedger"),
+				new JdbcTransactionManager(lenientSource))) {
+			assertThatExceptionOfType(StaleTokenException.class)
+				.isThrownBy(() -> inTransaction("orders", () -> inReadOnlyTransaction(manager, call)));
+		}
+		assertThat(isPaid(ledger)).isFalse();
+	}
+
+	@Test
+	void aReadOnlyTransactionBetweenTheMethodAndTheOneThatItJoinsIsNotChecked() {
+		inTransaction("orders", () -> inReadOnlyTransaction(manager("ledger"),
+				() -> bookings.inOrders(this.invoice, () -> pay(orders.local))));
+		assertThat(hasToken(orders)).isTrue();
+		assertThat(hasToken(ledger)).isFalse();
+	}
+
+	@Test
+	void aReadOnlyTransactionThatOnlyTheCallerHasJoinedIsNotChecked() {
+		inReadOnlyTransaction(manager("ledger"), () -> bookings.readingLedger(() -> inTransaction("orders",
+				() -> bookings.inCallersTransaction(this.invoice, () -> pay(orders.local)))));
+		assertThat(hasToken(orders)).isTrue();
+		assertThat(hasToken(ledger)).isFalse();
+	}
+
 	private static PlatformTransactionManager manager(String name) {
 		return application.getBean(name, PlatformTransactionManager.class);
 	}
@@ -337,6 +393,11 @@ class SeveralDatabasesTests {
 		}
 
 		@Bean
+		JdbcTransactionManager lenientLedger() {
+			return new JdbcTransactionManager(lenientSource);
+		}
+
+		@Bean
 		JdbcTransactionManager orders() {
 			return new JdbcTransactionManager(orders.source);
 		}
@@ -390,6 +451,22 @@ class SeveralDatabasesTests {
 		@WithLock(value = NAME, fenced = true)
 		@Transactional("ledger")
 		void inLedger(String invoice, Runnable work) {
+			work.run();
+		}
+
+		@WithLock(value = NAME, fenced = true)
+		@Transactional("lenientLedger")
+		void inLenientLedger(String invoice, Runnable work) {
+			work.run();
+		}
+
+		@WithLock(value = NAME, fenced = true)
+		void inCallersTransaction(String invoice, Runnable work) {
+			work.run();
+		}
+
+		@Transactional(value = "ledger", readOnly = true)
+		void readingLedger(Runnable work) {
 			work.run();
 		}
 

@@ -52,7 +52,9 @@ final class JdbcFence {
 		}
 		boolean checked = false;
 		for (DataSource database : databases) {
-			checked |= check(database, databases.size() > 1, lock, token, method, beganBeforeGrant);
+			Object holder = Objects.requireNonNull(TransactionSynchronizationManager.getResourceMap().get(database));
+			boolean isOfCaller = databases.size() > 1 && !current.isOfRunningMethod(holder);
+			checked |= check(database, isOfCaller, lock, token, method, beganBeforeGrant);
 		}
 		if (!checked) {
 			throw new IllegalStateException(("lock %s is fenced, and its transaction has no JDBC connection. "
@@ -73,15 +75,16 @@ final class JdbcFence {
 
 	/**
 	 * Returns {@code false} if nothing was checked because the connection is in
-	 * auto-commit mode, or is read-only and one of several.
+	 * auto-commit mode, or is a caller's and read-only. The method's own connection is
+	 * checked even if it is read-only, because not every driver enforces that.
 	 */
-	private static boolean check(DataSource database, boolean isOneOfSeveral, String lock, long token,
-			LockedMethod method, boolean beganBeforeGrant) {
+	private static boolean check(DataSource database, boolean isOfCaller, String lock, long token, LockedMethod method,
+			boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
 			// Only the connection shows the read-only transaction of a manager that is
 			// not a bean. Asking it can cost a query.
-			if (connection.getAutoCommit() || (isOneOfSeveral && connection.isReadOnly())) {
+			if (connection.getAutoCommit() || (isOfCaller && connection.isReadOnly())) {
 				return false;
 			}
 			Warnings.check(() -> RoutingWarning.logOnceIfRoutedLazily(database, method));

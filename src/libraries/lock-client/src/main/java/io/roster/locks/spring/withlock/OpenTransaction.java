@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.transaction.TransactionExecution;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -48,6 +49,13 @@ final class OpenTransaction implements TransactionSynchronization {
 	/** Unknown unless a transaction manager that is a bean has begun this transaction. */
 	private @Nullable TransactionTraits traits;
 
+	/**
+	 * The status of the {@code @Transactional} method in which this transaction began.
+	 * Recorded only inside another transaction, because a failed lookup costs an
+	 * exception.
+	 */
+	private @Nullable TransactionExecution enclosingMethod;
+
 	private @Nullable Throwable rollbackCause;
 
 	/**
@@ -79,6 +87,9 @@ final class OpenTransaction implements TransactionSynchronization {
 	 */
 	void recordStart(TransactionTraits traits) {
 		this.traits = traits;
+		if (OPEN_TRANSACTIONS.get().size() > 1) {
+			this.enclosingMethod = TransactionTraits.statusOfTransactionalMethod().orElse(null);
+		}
 		Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
 		this.writesOnSnapshot = !traits.isReadOnly() && isolation != null
 				&& isolation == Connection.TRANSACTION_REPEATABLE_READ;
@@ -166,6 +177,26 @@ final class OpenTransaction implements TransactionSynchronization {
 			return false;
 		}
 		return OPEN_TRANSACTIONS.get().stream().anyMatch((open) -> open.isReadOnly() && open.owns(connectionHolder));
+	}
+
+	/**
+	 * Returns whether a read-only connection may belong to the running method's
+	 * transaction. That is this transaction, unless a {@code @Transactional} method
+	 * inside it has joined another.
+	 */
+	boolean isOfRunningMethod(Object connectionHolder) {
+		Object joined = TransactionTraits.statusOfTransactionalMethod()
+			.filter((status) -> !status.isNewTransaction() && !status.equals(this.enclosingMethod))
+			.map((status) -> TransactionTraits.of(status).connectionHolder())
+			.orElse(null);
+		if (joined != null) {
+			return connectionHolder.equals(joined);
+		}
+		if (this.traits != null) {
+			return owns(connectionHolder);
+		}
+		return TransactionSynchronizationManager.isCurrentTransactionReadOnly()
+				&& this.resources.contains(connectionHolder);
 	}
 
 	private boolean isReadOnly() {

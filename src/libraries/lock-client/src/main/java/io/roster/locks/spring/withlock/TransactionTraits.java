@@ -38,8 +38,12 @@ record TransactionTraits(boolean isJta, boolean isReadOnly, @Nullable Object con
 	 * also finds a transaction that the method has only joined.
 	 */
 	static Optional<TransactionTraits> ofTransactionalMethod() {
+		return statusOfTransactionalMethod().map(TransactionTraits::of);
+	}
+
+	static Optional<TransactionExecution> statusOfTransactionalMethod() {
 		try {
-			return Optional.of(of(TransactionAspectSupport.currentTransactionStatus()));
+			return Optional.of(TransactionAspectSupport.currentTransactionStatus());
 		}
 		catch (NoTransactionException ex) {
 			return Optional.empty();
