@@ -279,6 +279,19 @@ class SeveralDatabasesTests {
 	}
 
 	@Test
+	void aMethodInATransactionThatEnforcesReadOnlyIsCheckedInTheOneAroundIt() {
+		Runnable call = () -> inReadOnlyTransaction(manager("ledger"),
+				() -> bookings.inCallersTransaction(this.invoice, () -> {
+					read(ledger.local);
+					pay(orders.local);
+				}));
+		inTransaction("orders", call);
+		assertThat(isPaid(orders)).isTrue();
+		acceptLaterHolder(orders);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> inTransaction("orders", call));
+	}
+
+	@Test
 	void aReadOnlyTransactionBetweenTheMethodAndTheOneThatItJoinsIsNotChecked() {
 		inTransaction("orders", () -> inReadOnlyTransaction(manager("ledger"),
 				() -> bookings.inOrders(this.invoice, () -> pay(orders.local))));

@@ -2,6 +2,8 @@ package io.roster.locks.spring.withlock;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.sql.Savepoint;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -52,9 +54,9 @@ final class JdbcFence {
 		}
 		boolean checked = false;
 		for (DataSource database : databases) {
-			Object holder = Objects.requireNonNull(TransactionSynchronizationManager.getResourceMap().get(database));
-			boolean isOfCaller = databases.size() > 1 && !current.isOfRunningMethod(holder);
-			checked |= check(database, isOfCaller, lock, token, method, beganBeforeGrant);
+			if (databases.size() == 1 || !isOnlyRead(database, current, lock)) {
+				checked |= check(database, lock, token, method, beganBeforeGrant);
+			}
 		}
 		if (!checked) {
 			throw new IllegalStateException(("lock %s is fenced, and its transaction has no JDBC connection. "
@@ -74,17 +76,52 @@ final class JdbcFence {
 	}
 
 	/**
-	 * Returns {@code false} if nothing was checked because the connection is in
-	 * auto-commit mode, or is a caller's and read-only. The method's own connection is
-	 * checked even if it is read-only, because not every driver enforces that.
+	 * Only the connection shows the read-only transaction of a manager that is not a
+	 * bean. Asking it can cost a query. Not every driver enforces what it reports, so the
+	 * method's own connection must also reject a write.
 	 */
-	private static boolean check(DataSource database, boolean isOfCaller, String lock, long token, LockedMethod method,
+	private static boolean isOnlyRead(DataSource database, OpenTransaction current, String lock) {
+		Object holder = Objects.requireNonNull(TransactionSynchronizationManager.getResourceMap().get(database));
+		Connection connection = DataSourceUtils.getConnection(database);
+		try {
+			if (connection.getAutoCommit() || !connection.isReadOnly()) {
+				return false;
+			}
+			return !current.isOfRunningMethod(holder) || rejectsTokens(connection);
+		}
+		catch (SQLException ex) {
+			throw translate(ex, lock, false);
+		}
+		finally {
+			DataSourceUtils.releaseConnection(connection, database);
+		}
+	}
+
+	/** The statement matches no row, so it neither waits nor changes anything. */
+	private static boolean rejectsTokens(Connection connection) throws SQLException {
+		Savepoint before = null;
+		try (Statement statement = connection.createStatement()) {
+			before = connection.setSavepoint();
+			statement.executeUpdate("update roster_fencing_token set last_token = 0 where resource is null");
+			return false;
+		}
+		catch (SQLException ex) {
+			if (before != null) {
+				connection.rollback(before);
+			}
+			return true;
+		}
+	}
+
+	/**
+	 * Returns {@code false} if nothing was checked because the connection is in
+	 * auto-commit mode.
+	 */
+	private static boolean check(DataSource database, String lock, long token, LockedMethod method,
 			boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
-			// Only the connection shows the read-only transaction of a manager that is
-			// not a bean. Asking it can cost a query.
-			if (connection.getAutoCommit() || (isOfCaller && connection.isReadOnly())) {
+			if (connection.getAutoCommit()) {
 				return false;
 			}
 			Warnings.check(() -> RoutingWarning.logOnceIfRoutedLazily(database, method));
