@@ -72,6 +72,7 @@ final class StoredData {
 		data.writeConfiguration();
 		data.writeStep();
 		data.writeUndo();
+		data.writeRollback();
 		data.writeInstances();
 		data.writeDrainedHost();
 		data.writeLocks();
@@ -116,6 +117,20 @@ final class StoredData {
 		this.reads.addAll(List.of("/api/v1/config/tariffs", steps));
 	}
 
+	private void writeRollback() {
+		send("PUT", "/api/v1/config/fleet/size", "{\"value\":\"10\"}");
+		send("PUT", "/api/v1/config/fleet/size", "{\"value\":\"20\"}");
+		send("PUT", "/api/v1/config/fleet,dev/size", "{\"value\":\"1\"}");
+		String steps = "/api/v1/config/fleet/history/steps";
+		String first = Awaitility.await("the steps")
+			.until(() -> send("GET", steps, "").path("steps"), (found) -> found.size() == 3)
+			.at("/2/version")
+			.asString();
+		send("POST", "/api/v1/config/fleet/history/rollback",
+				"{\"version\":\"" + first + "\",\"force\":true,\"reason\":\"too many\"}");
+		this.reads.addAll(List.of("/api/v1/config/fleet", steps));
+	}
+
 	private void writeDrainedHost() {
 		for (String host : List.of("10.0.0.12", "10.0.0.13")) {
 			for (String service : List.of("routes", "tiles")) {
@@ -124,6 +139,7 @@ final class StoredData {
 		}
 		send("POST", "/api/v1/hosts/10.0.0.12/drain", "{\"reason\":\"patch day\"}");
 		this.reads.addAll(List.of("/api/v1/hosts/10.0.0.12", "/api/v1/services/routes", "/api/v1/services/tiles"));
+		this.reads.add("/api/v1/hosts/10.0.0.12/history");
 	}
 
 	/** The instance is an application's: see {@link #runApplications}. */
