@@ -20,7 +20,6 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
 import org.apache.commons.logging.Log;
-import org.apache.commons.logging.LogFactory;
 import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -220,17 +219,17 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * all later versions of the value.
 	 */
 	private String decrypt(String text, SpringApplication application) {
-		TextEncryptor inherited = BootstrapBeans.find(application, TextEncryptor.class);
-		if (inherited != null) {
-			try {
-				return inherited.decrypt(text);
-			}
-			catch (RuntimeException ex) {
-				// The application may have another key.
-				LogFactory.getLog(ConfigImportReader.class).debug("The bootstrap context cannot decrypt a value", ex);
-			}
+		try {
+			return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
 		}
-		return Objects.requireNonNull(this.bootstrap.get(TextEncryptor.class)).decrypt(text);
+		catch (RuntimeException ex) {
+			// Second, because a custom encryptor may accept a text that is not its own.
+			TextEncryptor inherited = BootstrapBeans.find(application, TextEncryptor.class);
+			if (inherited == null) {
+				throw ex;
+			}
+			return inherited.decrypt(text);
+		}
 	}
 
 	private StoredValues read(ConfigMirrors mirrors, List<PendingImport> imports, ZookeeperProperties properties,

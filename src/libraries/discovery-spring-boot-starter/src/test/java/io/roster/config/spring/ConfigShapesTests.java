@@ -39,6 +39,7 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.cloud.context.encrypt.EncryptorFactory;
 import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -168,6 +169,16 @@ class ConfigShapesTests {
 			try (ConfigurableApplicationContext next = bootstrap("sealed", bootstrapYml, List.of())) {
 				assertThat(List.of(running, next)).allMatch((each) -> bean(each).getNumber() == 9);
 			}
+		}
+	}
+
+	@Test
+	void theKeyOfTheApplicationPrecedesTheEncryptorOfTheBootstrapContext() throws Exception {
+		String encrypted = new EncryptorFactory().create("example").encrypt("stored");
+		operator("keyed").write("mutable.label={cipher}" + encrypted);
+		try (ConfigurableApplicationContext context = bootstrap("keyed",
+				List.of(address(), IMPORT, bootstrapSource(OwnEncryptor.class)), List.of("encrypt.key: example"))) {
+			assertThat(bean(context).getLabel()).isEqualTo("stored");
 		}
 	}
 
