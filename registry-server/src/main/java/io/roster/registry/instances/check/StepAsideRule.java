@@ -55,7 +55,10 @@ final class StepAsideRule {
 	/** How long an address stays in the sample while no other replica reaches it. */
 	private static final Duration PATIENCE = Duration.ofSeconds(5);
 
-	/** How long a reason lasts while no other replica reaches its address. */
+	/**
+	 * How long a reason lasts while no other replica reaches its address. It does not
+	 * apply if all others have stepped aside, because they need this replica.
+	 */
 	private static final Duration REASON_PATIENCE = Duration.ofMinutes(5);
 
 	private static final Duration MAX_REST = Duration.ofMinutes(5);
@@ -112,7 +115,8 @@ final class StepAsideRule {
 			this.sample.values().removeIf((evidence) -> !evidence.isReason());
 		}
 		this.sample.forEach((address, evidence) -> evidence.setConnectionsThere(mostAmong(others, address), now));
-		dropUnconfirmed(now);
+		boolean othersAreAside = !others.isEmpty() && others.stream().allMatch((other) -> other.unreachable() != null);
+		dropUnconfirmed(othersAreAside ? PATIENCE : REASON_PATIENCE, now);
 		if (!others.isEmpty() && this.sample.size() < SAMPLE_SIZE) {
 			fillSample(now);
 		}
@@ -139,9 +143,9 @@ final class StepAsideRule {
 	}
 
 	/** The rest grows, so that an instance that stays dead costs next to nothing. */
-	private void dropUnconfirmed(long now) {
+	private void dropUnconfirmed(Duration reasonPatience, long now) {
 		Map.copyOf(this.sample).forEach((address, evidence) -> {
-			Duration patience = evidence.isReason() ? REASON_PATIENCE : PATIENCE;
+			Duration patience = evidence.isReason() ? reasonPatience : PATIENCE;
 			if (now - evidence.confirmedAt >= patience.toNanos()) {
 				this.sample.remove(address);
 				Miss miss = this.misses.get(address);

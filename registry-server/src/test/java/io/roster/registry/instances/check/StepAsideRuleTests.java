@@ -140,6 +140,21 @@ class StepAsideRuleTests {
 		assertThat(today.down()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aReplicaWhoseMissedInstanceHasDiedTakesOverFromACutReplica(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		Network network = (replica, instance, time, chance) -> {
+			boolean isCut = replica != owner && time >= 2 * MINUTE;
+			boolean isMissed = instance == 5 && (replica == owner || time >= MINUTE);
+			return (isCut || isMissed) ? Outcome.REFUSED : Outcome.PASSES;
+		};
+		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 2, 0, network);
+		assertThat(today.runUntil(2 * MINUTE - SECOND).aside()).containsExactly(owner);
+		assertThat(today.runUntil(2 * MINUTE + 10 * SECOND + TWO_INTERVALS).down()).containsExactly(5);
+		assertThat(today.aside()).containsExactly(1 - owner);
+	}
+
 	@Test
 	void aReplicaReturnsFiveMinutesAfterTheMissedInstanceHasDied() {
 		int owner = ownerOf(5, 1, 2);
