@@ -142,6 +142,15 @@ public interface Mirror extends AutoCloseable {
 	@Nullable ZooKeeper handle();
 
 	/**
+	 * Returns the same as {@link #handle()}, for a caller that has no watch to keep.
+	 * {@linkplain #close() Closing a mirror} can then still end its watch on the server.
+	 * @return the handle, or {@code null} while the mirror is not in sync
+	 */
+	default @Nullable ZooKeeper handleForRequests() {
+		return handle();
+	}
+
+	/**
 	 * Returns a future that completes once this mirror reflects everything that the
 	 * process received from the ensemble before this call. Sends no request.
 	 * <p>

@@ -166,17 +166,18 @@ final class SubtreeMirror implements Mirror, Watch.Owner {
 
 	@Override
 	public @Nullable ZooKeeper handle() {
-		Watch current = this.watch;
-		if (current == null || !current.inSync()) {
-			return null;
-		}
 		this.owner.onHandleShared();
-		return current.handle();
+		return handleForRequests();
+	}
+
+	@Override
+	public @Nullable ZooKeeper handleForRequests() {
+		Watch current = this.watch;
+		return (current != null && current.inSync()) ? current.handle() : null;
 	}
 
 	boolean isInSync() {
-		Watch current = this.watch;
-		return current != null && current.inSync();
+		return handleForRequests() != null;
 	}
 
 	@Override

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.roster.coordination.znode.Znodes;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
@@ -76,6 +77,7 @@ class WatchRemovalTests {
 		try (Coordination reader = Coordination.connect("127.0.0.1:" + this.port, Duration.ofSeconds(30))) {
 			Mirror parts = Expect.loaded(reader.mirror("/jobs", MirrorOptions.subtreesOnDemand()));
 			parts.read("a");
+			assertThat(Znodes.inStepWith(parts).session()).isNotZero();
 			Expect.soon(() -> assertThat(ask("wchp")).contains("/jobs/a"));
 			Expect.loaded(reader.mirror("/jobs/a", MirrorOptions.withData())).close();
 			Expect.loaded(reader.mirror("/tenant", MirrorOptions.withData())).close();

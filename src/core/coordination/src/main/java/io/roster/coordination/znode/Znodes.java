@@ -64,8 +64,8 @@ public interface Znodes {
 	 * mirror is disconnected or uses a different handle
 	 */
 	static Znodes inStepWith(Mirror mirror, Mirror... others) {
-		ZooKeeper handle = mirror.handle();
-		boolean sameHandle = Stream.of(others).allMatch((other) -> other.handle() == handle);
+		ZooKeeper handle = mirror.handleForRequests();
+		boolean sameHandle = Stream.of(others).allMatch((other) -> other.handleForRequests() == handle);
 		ZooKeeper sharedHandle = sameHandle ? handle : null;
 		return new SessionZnodes(sharedHandle, mirror.access());
 	}
@@ -76,7 +76,7 @@ public interface Znodes {
 	 * @return the size in bytes, or {@code null} while the mirror has no handle
 	 */
 	static @Nullable Integer maxResponseBytes(Mirror mirror) {
-		ZooKeeper handle = mirror.handle();
+		ZooKeeper handle = mirror.handleForRequests();
 		if (handle == null) {
 			return null;
 		}
