@@ -15,15 +15,6 @@
     --set zookeeper.resources.requests.cpu=500m
     {{- if and $limit (include "roster.tooLittleCpu" $limit) }},zookeeper.resources.limits.cpu=500m{{ end }}
 {{- end }}
-{{- if and (gt (int $zookeeper.members) 1) (not (include "roster.emptyMembersWait" .)) }}
-{{- $otherFlags := ($zookeeper.env).JVMFLAGS | default "" | replace "-Dzookeeper.db.autocreate=true" "" }}
-{{- $flags := cat $otherFlags "-Dzookeeper.db.autocreate=false" | trim | replace "," "\\," }}
-
-- A member that has lost its volumes still votes, so the ensemble can lose writes.
-
-  {{ $upgrade }} \
-    --set 'zookeeper.env.JVMFLAGS={{ $flags }}'
-{{- end }}
 {{- end }}
 {{- $nextModes := dict "none" "offered" "offered" "preferred" "preferred" "required" }}
 {{- with get $nextModes (include "roster.tlsMode" .) }}

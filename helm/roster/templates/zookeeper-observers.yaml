@@ -31,7 +31,7 @@ spec:
   "keep" false) }}
 {{- end }}
 {{/*
-Renders an observer's start script. The observer adds itself to its copy of the members' configuration. The members do
+Begins an observer's start script. The observer adds itself to its copy of the members' configuration. The members do
 not list observers, so no member restarts when observers are added or removed. An observer's id must be greater than the
 members' ids: a member connects back to a server with a smaller id, at the address in the member's own list.
 
@@ -51,5 +51,6 @@ id=$((${HOSTNAME##*-} + 101))
   echo fastleader.maxNotificationInterval=1000
   echo "server.$id=$HOSTNAME.{{ $domain }}:2888:3888:observer{{ include "roster.plainPort" $ }}"
 } >>/tmp/zoo.cfg
-ZOO_MY_ID=$id exec /docker-entrypoint.sh zkServer.sh start-foreground /tmp/zoo.cfg
+set -- /tmp/zoo.cfg
+export ZOO_MY_ID=$id
 {{- end }}

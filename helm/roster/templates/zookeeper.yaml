@@ -36,20 +36,22 @@ certificates
 {{- end -}}
 {{- end }}
 {{/*
-Renders a member's start script. The id is the ordinal + 1. The image writes it to /data/myid if that is missing.
+Begins a member's start script. The id is the ordinal + 1. The image writes it to /data/myid if that is missing.
 */}}
 {{- define "roster.startMember" -}}
 {{- if include "roster.tls" (dict "root" . "atLeast" "offered") -}}
 {{ include "roster.tlsFiles" . }}
 {{ include "roster.ownConfig" . }}
-ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground /tmp/zoo.cfg
+set -- /tmp/zoo.cfg
 {{- else -}}
-ZOO_MY_ID=$((${HOSTNAME##*-} + 1)) exec /docker-entrypoint.sh zkServer.sh start-foreground
-{{- end -}}
+set -- /conf/zoo.cfg
+{{- end }}
+{{- range until (int .Values.zookeeper.members) }} {{ include "roster.member" (dict "root" $ "ordinal" .) }}{{ end }}
+export ZOO_MY_ID=$((${HOSTNAME##*-} + 1))
 {{- end }}
 {{/*
 Fails if the number of members could cause data loss, or if the users that own the stored znodes would be lost.
-Also fails if the members of a new installation could not elect a leader.
+Also fails if the single member of a new installation could not start.
 Arguments: root, members (the requested number).
 
 During a rolling restart, old members count a majority of the old list, and new members a majority of the new list. A
@@ -80,12 +82,13 @@ include the volumes of removed members.
 {{- $selector := printf "app.kubernetes.io/instance=%s,app.kubernetes.io/name=zookeeper" $root.Release.Name -}}
 {{- $deleteHint := printf "If the data are not needed: kubectl -n %s delete pvc -l %s" $namespace $selector -}}
 
-{{- if and $root.Release.IsInstall (not $volumes) (include "roster.emptyMembersWait" $root) -}}
+{{- $needsData := contains "-Dzookeeper.db.autocreate=false" (toJson $root.Values.zookeeper.env) -}}
+{{- if and $root.Release.IsInstall (not $volumes) (eq $members 1) $needsData -}}
 {{- /* Without a cluster, the volumes are unknown. Only a cluster returns "items", even for an empty list. */ -}}
 {{- if hasKey (lookup "apps/v1" "StatefulSet" $namespace "") "items" -}}
 {{- fail (cat
-  "zookeeper.env has -Dzookeeper.db.autocreate=false, so the empty members of a new installation would never elect a"
-  "leader. Install without this flag, and set it when the members are ready.") -}}
+  "zookeeper.env has -Dzookeeper.db.autocreate=false, so a single new member would wait for data that nobody has."
+  "Install without this flag.") -}}
 {{- end -}}
 {{- end -}}
 

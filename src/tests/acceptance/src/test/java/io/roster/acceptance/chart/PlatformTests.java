@@ -82,9 +82,7 @@ class PlatformTests {
 	@ParameterizedTest
 	@CsvSource({ "zookeeper.resources.requests.cpu, 500m, requests.cpu=500m",
 			"zookeeper.resources.requests.cpu, 2, requests.cpu=500m",
-			"zookeeper.env.JVMFLAGS, -Dzookeeper.db.autocreate=false, autocreate=false",
-			"zookeeper.members, 1, autocreate=false", "externalEnsemble.connectString, zk:2181, --set zookeeper",
-			"tls.mode, required, --set tls.mode=" })
+			"externalEnsemble.connectString, zk:2181, --set zookeeper", "tls.mode, required, --set tls.mode=" })
 	void theNotesListAStepToProductionOnlyWhileItIsNeeded(String key, String value, String command) throws IOException {
 		assertThat(notes(Map.of())).contains(command);
 		assertThat(notes(Map.of(key, value))).doesNotContain(command);
@@ -92,9 +90,7 @@ class PlatformTests {
 
 	@Test
 	void theStepsToProductionFitThePresentValues() throws IOException {
-		assertThat(notes(Map.of("zookeeper.env.JVMFLAGS", "-Da=b -Dzookeeper.db.autocreate=true", "tls.mode", "offered",
-				"zookeeper.resources.limits.cpu", "200m")))
-			.containsPattern("JVMFLAGS=-Da=b +-Dzookeeper.db.autocreate=false'")
+		assertThat(notes(Map.of("tls.mode", "offered", "zookeeper.resources.limits.cpu", "200m")))
 			.contains("tls.mode=preferred", "requests.cpu=500m,zookeeper.resources.limits.cpu=500m");
 	}
 

@@ -269,8 +269,6 @@ class PagesIT {
 		String roster = SET_UP.block("On Kubernetes", "ROSTER_KEY");
 		String begin = "NS=%s; cd %s; ln -sfn %s helm".formatted(this.cluster.namespace(), Operator.file(""),
 				Repository.root().resolve("helm"));
-		String voting = KUBERNETES.block("Keep empty members from voting", "up");
-		this.operator.run(voting);
 		this.operator.run(begin, roster, "roster config set cluster-test kept rebuilt",
 				BACKUP.block("Back up", "roster backup -"), "mv roster-2*.snapshot BACKUP.snapshot");
 		Map<String, Map<String, String>> secrets = this.cluster.secrets();
@@ -282,8 +280,6 @@ class PagesIT {
 		this.operator.run(begin, RECOVER.block(heading, "helm upgrade"));
 		assertThat(this.cluster.secrets()).isEqualTo(secrets);
 		assertThat(this.operator.run(roster, "roster config get cluster-test kept")).contains("rebuilt");
-		// The next step adds members, which must be able to vote.
-		this.operator.run(voting.replace("false", "true"));
 	}
 
 	private String zkCli(String login, String command) {

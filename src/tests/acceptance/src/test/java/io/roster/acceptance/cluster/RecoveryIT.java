@@ -83,26 +83,20 @@ class RecoveryIT {
 	}
 
 	@Test
-	void anInstallationNeedsVolumesToKeepEmptyMembersFromVoting() {
-		assertThatThrownBy(() -> install(NO_PODS + NO_EMPTY_VOTES)).hasMessageContaining("never elect a leader");
-		install(NO_PODS);
-		await().atMost(Duration.ofMinutes(1)).until(() -> run("k get pvc").contains("data-zookeeper-2"));
-		run("helm uninstall roster -n roster");
+	void onlyASingleNewMemberCannotBeKeptFromVoting() {
+		assertThatThrownBy(() -> install(NO_PODS + NO_EMPTY_VOTES + " --set zookeeper.members=1"))
+			.hasMessageContaining("a single new member");
 		install(NO_PODS + NO_EMPTY_VOTES);
 	}
 
 	@Test
-	void replacingTheEnsembleLetsEmptyMembersVoteAndKeepsOtherVolumes() {
+	void replacingTheEnsembleKeepsOtherVolumes() {
 		install(NO_PODS);
-		up(NO_EMPTY_VOTES);
 		run("helm install other helm/roster -n roster" + NO_PODS);
 		await().atMost(Duration.ofMinutes(1)).until(() -> run("k get pvc").contains("data-other-zookeeper-2"));
 		run("helm uninstall other -n roster");
 		run(RECOVER.block("On Kubernetes", "k delete pvc").replaceAll("k rollout status.*", ""));
 		assertThat(run("k get pvc")).contains("data-other-zookeeper-2");
-		assertThat(run("k get statefulset zookeeper -o yaml")).contains("autocreate=true");
-		up("");
-		assertThat(run("k get statefulset zookeeper -o yaml")).contains("autocreate=false");
 	}
 
 	@Test
@@ -120,7 +114,7 @@ class RecoveryIT {
 			run(begin, RECOVER.block(heading, step).replaceAll(" --wait|helm test.*", ""));
 		}
 		assertThat(this.cluster.secrets()).containsEntry("roster-zookeeper", users);
-		assertThat(run("k get statefulset zookeeper -o yaml")).contains("autocreate=false");
+		assertThat(run("k get statefulset zookeeper -o jsonpath={..env}")).contains("autocreate=false");
 		assertThat(run("k get deployment lock-service -o jsonpath={.spec.replicas}")).isEqualTo("2");
 	}
 

@@ -1,0 +1,92 @@
+# shellcheck shell=bash
+# Runs a ZooKeeper server in the official image. The arguments are its zoo.cfg, and for a member the hosts of all members.
+config=$1
+others=()
+for host in "${@:2}"; do
+  [[ $host == "$HOSTNAME".* ]] || others+=("$host")
+done
+
+start() {
+  /docker-entrypoint.sh zkServer.sh start-foreground "$config" &
+  server=$!
+}
+
+stop() {
+  kill "$server"
+  wait "$server"
+}
+
+exists() { compgen -G "$1" >/dev/null; }
+is_empty() { ! exists '/data/version-2/snapshot.*'; }
+has_writes() { exists '/datalog/version-2/log.*' || exists '/data/version-2/snapshot.[!0]*'; }
+serves() { printf srvr | nc -w 2 127.0.0.1 2181 | grep -q ^Mode:; }
+
+# Goes on after this member has begun to vote, because the others may have missed its first messages.
+announce_no_writes() {
+  while sleep 3 && ! has_writes && ! serves; do
+    for host in "${others[@]}"; do
+      nc -Nw 1 "$host" 2888 <<<"$HOSTNAME has no writes" &>/dev/null
+    done
+  done
+}
+
+# An empty member cannot become the leader, so the leader's port is free. It carries no TLS meanwhile.
+await_leader_or_empty_members() {
+  local listener awaited logged
+  nc -dlkw 2 "$POD_IP" 2888 >/tmp/empty-members &
+  listener=$!
+  while sleep 1 && is_empty && kill -0 "$server" 2>/dev/null; do
+    awaited=
+    for host in "${others[@]}"; do
+      grep -qF "${host%%.*} has no writes" /tmp/empty-members || awaited+=" ${host%%.*}"
+    done
+    if [[ -z $awaited ]]; then
+      start_new_ensemble
+      break
+    fi
+    [[ $awaited == "$logged" ]] || echo "This member has no data, and does not vote. It waits for a leader, or until these members are empty, too:$awaited"
+    logged=$awaited
+  done
+  kill "$listener"
+}
+
+start_new_ensemble() {
+  stop
+  if is_empty; then
+    echo "All members are empty, so they form a new ensemble."
+    # The start without a vote has stored the epoch -1. ZooKeeper deletes the file "initialize" when it has read it.
+    rm -f /data/version-2/{accepted,current}Epoch
+    touch /datalog/initialize
+  fi
+  start
+}
+
+# ZooKeeper itself purges only once an hour. The small heap leaves the container's memory to the server.
+purge_large_logs() {
+  local mebibytes snapshots
+  while sleep 10; do
+    read -r mebibytes _ < <(du -sm /datalog/version-2 2>/dev/null)
+    snapshots=(/data/version-2/snapshot.*)
+    if ((mebibytes > 1024 && ${#snapshots[@]} > 3)); then
+      JVMFLAGS='-Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' zkCleanup.sh -n 3
+    fi
+  done
+}
+
+# The pod's address ends with this script. Until then, connections are refused at once instead of timing out.
+trap 'stop; sleep 5; exit 0' TERM INT
+purge_large_logs &
+if ((${#others[@]} == 0)); then
+  start
+elif command -v nc >/dev/null; then
+  SERVER_JVMFLAGS="-Dzookeeper.db.autocreate=false $SERVER_JVMFLAGS"
+  # A member without a vote must ask for the leader, and by default does so only once a minute.
+  ! is_empty || SERVER_JVMFLAGS="-Dzookeeper.fastleader.maxNotificationInterval=5000 $SERVER_JVMFLAGS"
+  start
+  announce_no_writes &
+  ! is_empty || await_leader_or_empty_members
+else
+  echo "This image lacks nc, so a member that has lost its volumes votes, and the ensemble can lose writes."
+  start
+fi
+wait "$server"
