@@ -119,16 +119,16 @@ public class RosterLoadBalancerClientConfiguration {
 
 	/**
 	 * The supplier with health checks keeps each list for its own interval, and fetches
-	 * the next one in the background.
+	 * the next one in the background. A Caffeine spec replaces the TTL by its own rules.
 	 */
 	private static Duration cacheTtl(ApplicationContext context) {
 		if (LoadBalancerEnvironmentPropertyUtils.equalToForClientOrDefault(context.getEnvironment(), "configurations",
 				"health-check")) {
 			return Duration.ZERO;
 		}
-		return context.getBeanProvider(LoadBalancerCacheProperties.class)
-			.getIfUnique(LoadBalancerCacheProperties::new)
-			.getTtl();
+		LoadBalancerCacheProperties cache = context.getBeanProvider(LoadBalancerCacheProperties.class)
+			.getIfUnique(LoadBalancerCacheProperties::new);
+		return cache.getCaffeine().getSpec().isEmpty() ? cache.getTtl() : Duration.ZERO;
 	}
 
 	/**
