@@ -13,7 +13,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * By default, ZooKeeper never deletes old snapshots or transaction logs
  * ({@code autopurge.purgeInterval} is 0), so an unattended member eventually fills its
- * disk. Roster's default is to purge every hour.
+ * disk. Roster's default is to purge every hour. Unless purging is disabled, a member
+ * also purges when its snapshots and logs exceed 1 GiB.
  *
  * @param dataDir the directory for snapshots and {@code myid}
  * @param dataLogDir the directory for transaction logs, by default {@code dataDir}. A

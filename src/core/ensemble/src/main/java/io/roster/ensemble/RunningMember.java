@@ -4,8 +4,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import java.util.Timer;
-import java.util.TimerTask;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -44,11 +42,7 @@ final class RunningMember {
 
 	private final MemberStorage storage;
 
-	/**
-	 * Deletes old snapshots and logs. ZooKeeper has its own timer for this, but its
-	 * versions disagree whether the interval is in hours or in milliseconds.
-	 */
-	private final Timer purgeTimer;
+	private final PurgeTimer purgeTimer;
 
 	private final Thread thread;
 
@@ -71,7 +65,7 @@ final class RunningMember {
 			this.run = new MemberRun.Standalone(parsed, this.started);
 		}
 		this.storage = config.storage();
-		this.purgeTimer = new Timer("zookeeper-purge-" + this.id, true);
+		this.purgeTimer = new PurgeTimer(this.id, this.storage);
 		this.thread = new Thread(this::runZooKeeper, "zookeeper-member-" + this.id);
 	}
 
@@ -82,14 +76,7 @@ final class RunningMember {
 	 */
 	void start() {
 		runningMembers.add(this);
-		if (this.storage.purgeIntervalHours() > 0) {
-			this.purgeTimer.schedule(new TimerTask() {
-				@Override
-				public void run() {
-					RunningMember.this.storage.purge();
-				}
-			}, 0, TimeUnit.HOURS.toMillis(this.storage.purgeIntervalHours()));
-		}
+		this.purgeTimer.start();
 		this.thread.start();
 		this.started.join();
 	}
@@ -173,7 +160,7 @@ final class RunningMember {
 	 */
 	void stop() {
 		this.stopping = true;
-		this.purgeTimer.cancel();
+		this.purgeTimer.close();
 		this.run.close();
 		boolean endedInTime = this.ended.completeOnTimeout(false, STOP_TIMEOUT.toSeconds(), TimeUnit.SECONDS).join();
 		if (!endedInTime) {

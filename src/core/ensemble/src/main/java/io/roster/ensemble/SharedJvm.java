@@ -38,6 +38,8 @@ final class SharedJvm {
 
 	private static final String KEEP_ALIVE_PROPERTY = "zookeeper.tcpKeepAlive";
 
+	private static final String LOG_SIZE_PROPERTY = "zookeeper.snapSizeLimitInKb";
+
 	private static final Logger log = LoggerFactory.getLogger(SharedJvm.class);
 
 	static {
@@ -56,6 +58,9 @@ final class SharedJvm {
 		// A leader must not serve a follower from its log on disk, which lacks the writes
 		// that came with a snapshot. The follower would miss them (ZOOKEEPER-2846).
 		system.putIfAbsent(ZKDatabase.SNAPSHOT_SIZE_FACTOR, "-1");
+		// A purge keeps the logs of the newest snapshots. By default, each can have 4
+		// GiB.
+		system.putIfAbsent(LOG_SIZE_PROPERTY, String.valueOf(256 * 1024));
 		// The connections for votes are idle between elections, so firewalls forget them.
 		system.putIfAbsent(KEEP_ALIVE_PROPERTY, "true");
 		system.putIfAbsent(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
@@ -68,9 +73,9 @@ final class SharedJvm {
 	 * Triggers the static initializer, which applies the settings once. It intercepts
 	 * ZooKeeper's exit requests and raises the limits for requests and transactions.
 	 * Unless configured otherwise, it also keeps unused containers, enforces quotas,
-	 * sends snapshots to members that are far behind, enables TCP keepalive, and selects
-	 * {@link MemberConnections}. Call this method before any class of ZooKeeper reads
-	 * data.
+	 * sends snapshots to members that are far behind, limits a log to 256 MiB, enables
+	 * TCP keepalive, and selects {@link MemberConnections}. Call this method before any
+	 * class of ZooKeeper reads data.
 	 */
 	static void initialize() {
 		// The static initializer does the work.
