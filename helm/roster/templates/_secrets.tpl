@@ -1,6 +1,7 @@
 {{/*
-Renders the kind, metadata and type of a generated Secret. They never change, so a restored Secret causes no conflict.
-Arguments: root, name, part, type (for a new Secret).
+Renders the kind and metadata of a generated Secret. They never change, so a restored Secret causes no conflict.
+Without a cluster, each rendering has new values. The Secret is then immutable, so that they cannot replace those in use.
+Arguments: root, name, part.
 */}}
 {{- define "roster.secretHead" -}}
 {{- $labels := include "roster.labels" (dict "root" .root "part" .part) | fromYaml -}}
@@ -11,27 +12,13 @@ metadata:
   labels: {{- omit $labels "helm.sh/chart" | toYaml | nindent 4 }}
   annotations:
     helm.sh/resource-policy: keep
-type: {{ include "roster.secretType" . }}
+{{- $name := .name }}
+{{- with .root }}
+{{- $known := (lookup "v1" "Secret" .Release.Namespace $name) }}
+{{- if or $known.immutable (not (or $known (include "roster.readsCluster" .))) }}
+immutable: true
 {{- end }}
-
-{{/*
-Returns the type of a generated Secret. An existing Secret keeps its type. Without a cluster, the type is random:
-Kubernetes refuses to change a type, so the new values cannot replace those in use. "immutable" would not protect a
-Secret that exists without it, and would prevent the replacement of passwords and the renewal of certificates.
-Arguments: root, name, type (for a new Secret).
-*/}}
-{{- define "roster.secretType" -}}
-{{- $name := .name -}}
-{{- with .root -}}
-{{- $known := (lookup "v1" "Secret" .Release.Namespace $name) -}}
-{{- if $known.type -}}
-{{ $known.type }}
-{{- else if include "roster.readsCluster" . -}}
-{{ $.type }}
-{{- else -}}
-roster.io/rendered-{{ randAlphaNum 10 | lower }}
-{{- end -}}
-{{- end -}}
+{{- end }}
 {{- end }}
 
 {{/*
@@ -59,6 +46,7 @@ Arguments: root, name, part.
 {{- $known := (lookup "v1" "Secret" .Release.Namespace $name) -}}
 {{- if eq (dig "metadata" "annotations" "meta.helm.sh/release-name" "" $known) .Release.Name }}
 {{ include "roster.secretHead" $ }}
+type: {{ $known.type }}
 data: {{- toYaml $known.data | nindent 2 }}
 ---
 {{- end -}}
@@ -106,7 +94,8 @@ Arguments: root, name, issuer, hosts (a list), addresses (a list).
   "next-tls.crt" ""
   "next-tls.key" "" -}}
 {{- end -}}
-{{ include "roster.secretHead" (dict "root" .root "name" $name "part" "tls" "type" "kubernetes.io/tls") }}
+{{ include "roster.secretHead" (dict "root" .root "name" $name "part" "tls") }}
+type: kubernetes.io/tls
 data: {{- toYaml $known | nindent 2 }}
 {{- end }}
 

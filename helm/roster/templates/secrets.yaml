@@ -1,13 +1,14 @@
 {{- /*
 The Secrets are generated once, and an upgrade keeps the values that are in the cluster. "helm template" and a dry run
-cannot read the cluster, so they show new values each time. roster.secretType keeps these from replacing a Secret.
+cannot read the cluster, so they show new values each time.
 The Secrets remain after "helm uninstall", because the volumes remain, and the znodes on them belong to these users.
 */}}
 {{- $used := list (include "roster.accessSecret" .) }}
 {{- if not .Values.access.existingSecret }}
 {{- $name := include "roster.accessSecret" . }}
 {{- $known := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
-{{ include "roster.secretHead" (dict "root" $ "name" $name "part" "access" "type" "Opaque") }}
+{{ include "roster.secretHead" (dict "root" $ "name" $name "part" "access") }}
+type: Opaque
 stringData:
   {{- range $role := list "operator" "client" "viewer" }}
   {{- $key := index $known $role | default "" | b64dec | default (printf "rk_%s" (randAlphaNum 40)) }}
@@ -62,7 +63,8 @@ stringData:
 {{- if and $usesPasswords (not .Values.ensembleAccess.existingSecret) }}
 {{- $name := include "roster.ensembleSecret" . }}
 {{- $known := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
-{{ include "roster.secretHead" (dict "root" $ "name" $name "part" "zookeeper" "type" "Opaque") }}
+{{ include "roster.secretHead" (dict "root" $ "name" $name "part" "zookeeper") }}
+type: Opaque
 stringData:
   username: {{ index $known "username" | default "" | b64dec | default "roster" | quote }}
   password: {{ index $known "password" | default "" | b64dec | default (randAlphaNum 40) | quote }}
