@@ -62,10 +62,10 @@ start_new_ensemble() {
 }
 
 # ZooKeeper itself purges only once an hour. The small heap leaves the container's memory to the server.
-purge_large_logs() {
+purge_early() {
   local mebibytes snapshots
   while sleep 10; do
-    read -r mebibytes _ < <(du -sm /datalog/version-2 2>/dev/null)
+    read -r mebibytes _ < <(du -cm /data/version-2 /datalog/version-2 2>/dev/null | tail -n 1)
     snapshots=(/data/version-2/snapshot.*)
     if ((mebibytes > 1024 && ${#snapshots[@]} > 3)); then
       JVMFLAGS='-Xmx32m -XX:+UseSerialGC -XX:TieredStopAtLevel=1' zkCleanup.sh -n 3
@@ -75,7 +75,7 @@ purge_large_logs() {
 
 # The pod's address ends with this script. Until then, connections are refused at once instead of timing out.
 trap 'stop; sleep 5; exit 0' TERM INT
-purge_large_logs &
+purge_early &
 if ((${#others[@]} == 0)); then
   start
 elif command -v nc >/dev/null; then
