@@ -43,8 +43,7 @@ final class LoadPod implements AutoCloseable {
 			echo "$KEY_STORE" | base64 -d >/tmp/shown.p12
 			home=$(dirname "$(readlink -f "$(command -v zkServer.sh)")")/..
 			libraries=$(ls "$home"/lib/*.jar | grep -v logback | tr '\\n' ':')
-			dns="-Dsun.net.inetaddr.ttl=1 -Dsun.net.inetaddr.negative.ttl=0"
-			exec java -Xmx160m $dns -cp "/tmp/load.jar:$libraries" %s""".formatted(LoadProgram.class.getName());
+			exec java -Xmx160m -cp "/tmp/load.jar:$libraries" %s""".formatted(LoadProgram.class.getName());
 
 	private final Cluster cluster;
 

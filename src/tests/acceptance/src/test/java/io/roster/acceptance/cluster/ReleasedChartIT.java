@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 
 import io.roster.acceptance.Repository;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -26,16 +27,32 @@ class ReleasedChartIT {
 	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
 
 	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#all")
+	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
 	void aReleaseIsUpgradedUnderLoad(io.roster.acceptance.upgrade.Release old, @TempDir Path folder) throws Exception {
+		upgradeAndRollBack(old, false, folder);
+	}
+
+	@Test
+	void theLastReleaseIsUpgradedUnderLoadWithTls(@TempDir Path folder) throws Exception {
+		upgradeAndRollBack(io.roster.acceptance.upgrade.Release.last(), true, folder);
+	}
+
+	private static void upgradeAndRollBack(io.roster.acceptance.upgrade.Release old, boolean tls, Path folder)
+			throws Exception {
 		Optional<Settings> settings = Settings.read();
 		assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
 		assumeTrue(Settings.hasReleases(), "cluster.releases is not set");
 		OutsideCommand.run(List.of("sh", "-c", "git -C \"$0\" archive $1 helm/roster | tar -x -C \"$2\"",
 				Repository.root().toString(), old.commit(), folder.toString()), Map.of());
-		try (Scene scene = new Scene(settings.orElseThrow(), Path.of("target/cluster-" + old.name() + "-report.md"))) {
+		Map<String, Object> values = images(old.name());
+		if (tls) {
+			values.put("tls.mode", "required");
+		}
+		Path report = Path.of("target/cluster-" + old.name() + (tls ? "-tls" : "") + "-report.md");
+		try (Scene scene = new Scene(settings.orElseThrow(), report)) {
 			scene.begin();
-			scene.release().install(folder.resolve("helm/roster").toString(), images(old.name()));
+			scene.callByTls(tls);
+			scene.release().install(folder.resolve("helm/roster").toString(), values);
 			scene.cluster().awaitReady();
 			Map<String, Map<String, String>> secrets = scene.cluster().secrets();
 			Operator operator = new Operator(settings.orElseThrow(), scene.cluster().version());

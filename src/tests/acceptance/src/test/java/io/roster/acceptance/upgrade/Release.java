@@ -29,7 +29,7 @@ public record Release(String name, String commit) {
 	}
 
 	/** The releases for which the tests start processes. */
-	static List<Release> tested() {
+	public static List<Release> tested() {
 		String choice = System.getProperty("upgrade.releases", "all");
 		return switch (choice) {
 			case "all" -> all();
@@ -48,7 +48,7 @@ public record Release(String name, String commit) {
 		}).toList();
 	}
 
-	static Release last() {
+	public static Release last() {
 		List<Release> all = all();
 		return all.get(all.size() - 1);
 	}
