@@ -13,8 +13,8 @@ imagePullPolicy: IfNotPresent
 imagePullSecrets: []
 
 # The values from nodeSelector to extraVolumeMounts apply to all pods, and have the format of the Kubernetes fields. You
-# can also set each of them under zookeeper, registryServer, lockService, demos.bikesvc and demos.consumer. A value that
-# is set there replaces the top-level value.
+# can also set each of them under zookeeper, registryServer, lockService, backup, demos.bikesvc and demos.consumer. A
+# value that is set there replaces the top-level value.
 
 # Labels that a node must have to run the pods.
 nodeSelector: {}
@@ -77,6 +77,7 @@ access:
   #   hexadecimal digits.
   # - client: the client's API key, which the demos and "helm test" use.
   # - viewer: the viewer's API key, which the ServiceMonitors use.
+  # - operator: the operator's API key. Required only with backup.schedule.
   # - session-key: at least 32 random characters. Required only with access.signIn.
   #
   # While you replace an API key, your Secret or the generated one can also contain additional-principal,
@@ -212,12 +213,6 @@ zookeeper:
 
   # Additional environment variables, as a map from name to value. Flags in SERVER_JVMFLAGS are appended to the chart's
   # flags.
-  #
-  # By default, a member that has lost its volumes still votes, so the ensemble can lose writes. To prevent this, set
-  # the following flag after the first installation is ready. Never set it in a new installation, or with only one
-  # member: members that are all empty never elect a leader with it.
-  #   env:
-  #     JVMFLAGS: -Dzookeeper.db.autocreate=false
   env: {}
 
   # Seconds for which a new pod of a member or an observer is not ready, or 0 for no delay. An upgrade or a drain waits
@@ -304,6 +299,21 @@ registryServer:
     # Name of the Secret with the Ingress's certificate. Without it, API keys are sent unencrypted.
     tlsSecret: ""
 
+  # HTTPRoute of the Gateway API, with the paths of the Ingress. See src/docs/how-to/kubernetes-gateway.md.
+  httpRoute:
+    # Host names of the route. If empty, no HTTPRoute is created.
+    hostnames: []
+
+    # Gateways that serve the route, in the format of the Gateway API. Required if hostnames is set.
+    parentRefs: []
+
+    # Annotations for the HTTPRoute.
+    annotations: {}
+
+    # Time limit of a request. "0s" means no limit, which long waits, streams and WebSockets need. If empty, the route
+    # has no timeouts, for a gateway that does not support them.
+    timeout: 0s
+
 # lock-service, which serves the API for locks.
 lockService:
   image:
@@ -339,6 +349,36 @@ lockService:
 
     # Name of the Secret with the Ingress's certificate. Without it, API keys are sent unencrypted.
     tlsSecret: ""
+
+  # HTTPRoute of the Gateway API. See registryServer.httpRoute. The two routes need different host names.
+  httpRoute:
+    hostnames: []
+    parentRefs: []
+    annotations: {}
+    timeout: 0s
+
+# Scheduled backups: a CronJob writes them to the claim "<release>-backup". See src/docs/how-to/backup.md.
+backup:
+  # Schedule of the CronJob, such as "17 3 * * *". If empty, no backups are made.
+  schedule: ""
+
+  # Number of backups to keep. An older file is deleted only after a new one is complete.
+  keep: 14
+
+  # Hours without a successful backup after which the alert RosterBackupsStopped fires. Set it higher than the longest
+  # interval of the schedule.
+  alertAfterHours: 26
+
+  # Persistent volume for the backups. "helm uninstall" keeps it.
+  storage:
+    # Size of the volume. It needs room for one backup more than it keeps.
+    size: 8Gi
+
+    # StorageClass of the volume. If empty, the cluster's default class is used.
+    className: ""
+
+  # Resource requests and limits of the pod. If empty, it gets those of the pods of "helm test".
+  resources: {}
 
 # The demo applications, demo-bikesvc and demo-consumer.
 demos:
@@ -420,5 +460,6 @@ monitoring:
   # Prometheus or Grafana selects these objects by label.
   labels: {}
 
-  # URL of the page that the alerts link to. The page has a heading for each alert.
-  runbook: https://github.com/example/roster/blob/main/src/docs/how-to/operate.md
+  # URL of your copy of src/docs/how-to/operate.md, or of another page with a heading for each alert. If empty, the
+  # alerts have no runbook_url.
+  runbook: ""

@@ -1,7 +1,18 @@
 {{/*
-Renders the Ingress of an application, or nothing if no host is set.
-Arguments: root, part, values (such as .Values.lockService.ingress), console (optional: the paths of the web console).
+Renders the Ingress and the HTTPRoute of an application, as far as its values ask for them.
+Arguments: root, part, port (the HTTP port), key (of its values, such as "lockService"), console (optional: the paths of
+the web console).
 */}}
+{{- define "roster.routes" -}}
+{{- $values := get .root.Values .key }}
+{{- /* The actuator is left out, because it is only for use inside the cluster. */}}
+{{- $paths := concat (list "/api" "/v3/api-docs" "/swagger-ui" "/swagger-ui.html") (.console | default list) }}
+{{- include "roster.ingress" (dict "root" .root "part" .part "paths" $paths "values" $values.ingress) }}
+{{- include "roster.httpRoute" (dict
+  "root" .root "part" .part "port" .port "key" .key "paths" $paths "values" ($values.httpRoute | default dict)) }}
+{{- end }}
+
+{{/* Renders an Ingress, or nothing if no host is set. Arguments: root, part, paths, values. */}}
 {{- define "roster.ingress" -}}
 {{- if .values.host }}
 ---
@@ -26,9 +37,7 @@ spec:
     - host: {{ .values.host | quote }}
       http:
         paths:
-          # The actuator is left out, because it is only for use inside the cluster.
-          {{- $paths := list "/api" "/v3/api-docs" "/swagger-ui" "/swagger-ui.html" }}
-          {{- range concat $paths (.console | default list) }}
+          {{- range .paths }}
           - path: {{ . }}
             {{- /* Some releases of ingress-nginx reject a dot in a path of the type Exact or Prefix. */}}
             pathType: {{ contains "." . | ternary "ImplementationSpecific" (eq . "/" | ternary "Exact" "Prefix") }}
@@ -38,5 +47,43 @@ spec:
                 port:
                   name: {{ include "roster.scheme" $.root }}
           {{- end }}
+{{- end }}
+{{- end }}
+
+{{/* Renders an HTTPRoute, or nothing if no host name is set. Arguments: root, part, port, key, paths, values. */}}
+{{- define "roster.httpRoute" -}}
+{{- if .values.hostnames }}
+{{- if not .values.parentRefs }}
+{{- fail (printf "%s.httpRoute has hostnames, but no parentRefs. Name the Gateway that serves the route." .key) }}
+{{- end }}
+---
+apiVersion: gateway.networking.k8s.io/v1
+kind: HTTPRoute
+metadata:
+  name: {{ include "roster.name" . }}
+  labels: {{- include "roster.labels" . | nindent 4 }}
+  {{- with .values.annotations }}
+  annotations: {{- toYaml . | nindent 4 }}
+  {{- end }}
+spec:
+  parentRefs: {{- toYaml .values.parentRefs | nindent 4 }}
+  hostnames: {{- toYaml .values.hostnames | nindent 4 }}
+  rules:
+    - matches:
+        {{- range .paths }}
+        - path:
+            type: {{ eq . "/" | ternary "Exact" "PathPrefix" }}
+            value: {{ . }}
+        {{- end }}
+      backendRefs:
+        - name: {{ include "roster.name" . }}
+          port: {{ include "roster.port" . }}
+      {{- /* The reused values of an older chart have no timeout. */}}
+      {{- with dig "timeout" "0s" .values }}
+      timeouts:
+        request: {{ . }}
+      {{- end }}
+{{- else if .values.parentRefs }}
+{{- fail (printf "%s.httpRoute has parentRefs, but no hostnames. Give the route a host name of its own." .key) }}
 {{- end }}
 {{- end }}

@@ -9,4 +9,4 @@
   "values" .Values.lockService
   "environment" $environment
   "https" "server") }}
-{{ include "roster.ingress" (dict "root" $ "part" "lock-service" "values" .Values.lockService.ingress) }}
+{{ include "roster.routes" (dict "root" $ "part" "lock-service" "port" 8770 "key" "lockService") }}

@@ -25,8 +25,9 @@
   "values" .Values.registryServer
   "environment" $environment
   "https" "server") }}
-{{ include "roster.ingress" (dict
+{{ include "roster.routes" (dict
   "root" $
   "part" "registry-server"
-  "values" .Values.registryServer.ingress
+  "port" 8760
+  "key" "registryServer"
   "console" (list "/" "/assets" "/webjars")) }}

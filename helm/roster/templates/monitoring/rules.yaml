@@ -165,6 +165,22 @@ spec:
           "summary" "A certificate of the SSL bundle {{ $labels.bundle }} expires within 14 days."
           "description" "After that, no new connection succeeds.") }}
         {{- end }}
+        {{- if (.Values.backup).schedule }}
+        {{- $cronJob := printf "namespace=%q, cronjob=%q" .Release.Namespace (include "roster.backupName" $) }}
+        {{- $hours := .Values.backup.alertAfterHours | default 26 | int }}
+        {{- /* A CronJob that has never succeeded has no time of success, so its creation counts. */}}
+        {{- include "roster.alert" (dict
+          "root" $
+          "name" "RosterBackupsStopped"
+          "severity" "warning"
+          "for" "15m"
+          "expr" (cat
+            (printf "time() - (max(kube_cronjob_status_last_successful_time{%s})" $cronJob)
+            (printf "or max(kube_cronjob_created{%s})) > %d * 3600" $cronJob $hours)
+            (printf "or absent(kube_cronjob_created{%s})" $cronJob))
+          "summary" (printf "No backup is known to have succeeded in the last %d hours." $hours)
+          "description" "The CronJob fails, is suspended or is missing, or kube-state-metrics does not report it.") }}
+        {{- end }}
         {{- if not .Values.externalEnsemble.connectString }}
         {{- $serverCount := add .Values.zookeeper.members (int .Values.zookeeper.observers) }}
         {{- include "roster.alert" (dict
@@ -232,9 +248,9 @@ spec:
           annotations:
             summary: {{ .summary | quote }}
             description: {{ .description | quote }}
-            {{- /* An upgrade with --reuse-values keeps the default of the first charts, a page that has moved. */}}
-            {{- $oldPage := "^(https://github.com/example/roster/blob/main/)?helm/OPERATIONS\\.md$" }}
-            {{- $newPage := "https://github.com/example/roster/blob/main/src/docs/how-to/operate.md" }}
-            {{- $runbook := regexReplaceAll $oldPage .root.Values.monitoring.runbook $newPage }}
-            runbook_url: {{ printf "%s#%s" $runbook (.name | lower) | quote }}
+            {{- /* An upgrade with --reuse-values keeps the default of an older chart, which is a placeholder. */}}
+            {{- $placeholder := "^(https://github\\.com/example/roster/.*|helm/OPERATIONS\\.md)$" }}
+            {{- with regexReplaceAll $placeholder .root.Values.monitoring.runbook "" }}
+            runbook_url: {{ printf "%s#%s" . ($.name | lower) | quote }}
+            {{- end }}
 {{- end }}

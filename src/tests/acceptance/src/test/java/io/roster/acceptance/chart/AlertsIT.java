@@ -131,7 +131,7 @@ class AlertsIT {
 
 	@Test
 	void aHealthyRosterRaisesNoAlert() throws Exception {
-		Scrape members = MemberAlertsIT.healthy();
+		Scrape members = MemberAlertsIT.healthy().and(BackupAlertIT.healthy());
 		Situation.every(ofMinutes(1), this.idle.and(members), this.healthy.and(members)).assertAllSilent();
 	}
 

@@ -46,12 +46,19 @@ class ChartTests {
 
 	private static final String[] KUBERNETES = { "1.20", "1.33" };
 
-	static final Map<String, ?> EVERYTHING = Map.of("demos.enabled", true, "monitoring.serviceMonitor", true,
-			"monitoring.prometheusRule", true, "monitoring.dashboard", true, "registryServer.ingress.host",
-			"registry.test", "lockService.ingress.host", "locks.test", "lockService.ingress.tlsSecret", "locks-tls",
-			"access.jwt.issuerUri", "https://issuer.test", "access.jwt.audiences[0]", "roster");
+	static final Map<String, ?> ROUTES = Map.of("registryServer.httpRoute.hostnames[0]", "registry.test",
+			"registryServer.httpRoute.parentRefs[0].name", "edge", "lockService.httpRoute.hostnames[0]", "locks.test",
+			"lockService.httpRoute.parentRefs[0].name", "edge");
 
-	static final Map<String, ?> ENCRYPTED = and(EVERYTHING, Map.of("tls.mode", "required"));
+	static final Map<String, ?> EVERYTHING = and(ROUTES,
+			Map.of("demos.enabled", true, "monitoring.serviceMonitor", true, "monitoring.prometheusRule", true,
+					"monitoring.dashboard", true, "registryServer.ingress.host", "registry.test",
+					"lockService.ingress.host", "locks.test", "lockService.ingress.tlsSecret", "locks-tls",
+					"access.jwt.issuerUri", "https://issuer.test", "access.jwt.audiences[0]", "roster"));
+
+	static final Map<String, ?> WITH_BACKUPS = and(EVERYTHING, Map.of("backup.schedule", "17 3 * * *"));
+
+	static final Map<String, ?> ENCRYPTED = and(WITH_BACKUPS, Map.of("tls.mode", "required"));
 
 	static final Map<String, ?> BY_CERTIFICATE = and(EVERYTHING,
 			Map.of("tls.mode", "mutual", "ensembleAccess.byCertificate", true, "zookeeper.observers", 2));
@@ -71,7 +78,7 @@ class ChartTests {
 			Map.of("tls.mode", "mutual"), BY_CERTIFICATE, Map.of("tls.mode", "required", "zookeeper.observers", 2),
 			Map.of("tls.mode", "required", "tls.existingSecrets.zookeeper", "certificates",
 					"externalEnsemble.connectString", "zk1:2181"),
-			ENCRYPTED, OWN_HTTPS_CERTIFICATES, EVERYTHING,
+			ENCRYPTED, OWN_HTTPS_CERTIFICATES, EVERYTHING, WITH_BACKUPS,
 			and(EVERYTHING, Map.of("externalEnsemble.connectString", "zk1:2181/chroot")),
 			and(EVERYTHING, Map.of("zookeeper.observers", 2)),
 			Map.of("ensembleAccess.enabled", false, "networkPolicy.enabled", false, "demos.enabled", true),
@@ -83,7 +90,7 @@ class ChartTests {
 			.flatMap((version) -> VALUES.stream().map((values) -> Arguments.of(version, values)));
 	}
 
-	private static Map<String, ?> and(Map<String, ?> values, Map<String, ?> more) {
+	static Map<String, ?> and(Map<String, ?> values, Map<String, ?> more) {
 		Map<String, Object> all = new HashMap<>(values);
 		all.putAll(more);
 		return all;
@@ -357,7 +364,9 @@ class ChartTests {
 			"demos.bikesvc.ingress.host, a", "lockService.ingress.host, 'not a host'",
 			"lockService.ingress.hosts[0], a", "networkPolicy.clientNamespaces.team, a", "monitoring.dashboards, true",
 			"monitoring.labels.a, 1", "tls.mode, true", "tls.enabled, true", "tls.existingSecrets.members, a",
-			"tls.existingSecrets.http, Not_A_Name", "ensembleAccess.byCertificate, maybe" })
+			"tls.existingSecrets.http, Not_A_Name", "ensembleAccess.byCertificate, maybe", "backup.keep, 0",
+			"backup.cron, daily", "lockService.httpRoute.timeout, never",
+			"lockService.httpRoute.hostnames[0], Not_A_Host" })
 	void aWrongValueIsRefused(String key, String value) {
 		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", Map.of(key, value)))
 			.hasMessageContaining("values don't meet the specifications of the schema")

@@ -170,7 +170,10 @@ final class Manifests {
 	 * @return the objects with {@code metadata} and {@code spec}
 	 */
 	Stream<Map<String, Object>> pods() {
-		return Stream.concat(all("Pod"), workloads().map((workload) -> map(workload, "spec", "template")));
+		Stream<Map<String, Object>> jobs = Stream.concat(all("Job"),
+				all("CronJob").map((cronJob) -> map(cronJob, "spec", "jobTemplate")));
+		return Stream.concat(all("Pod"),
+				Stream.concat(workloads(), jobs).map((owner) -> map(owner, "spec", "template")));
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.MatchResult;
@@ -40,9 +41,10 @@ class MonitoringTests {
 	private static final Set<String> RENAMED = Set.of("looking_count_total", "jvm_memory_used_bytes",
 			"jvm_memory_max_bytes");
 
-	/** Prometheus' own, the kubelet's, and Spring Boot's. */
+	/** Prometheus' own, the kubelet's, Spring Boot's, and those of kube-state-metrics. */
 	private static final Set<String> OTHERS = Set.of("up", "kubelet_volume_stats_available_bytes",
-			"kubelet_volume_stats_capacity_bytes", "http_server_requests_seconds_count", "ssl_chain_expiry_seconds");
+			"kubelet_volume_stats_capacity_bytes", "http_server_requests_seconds_count", "ssl_chain_expiry_seconds",
+			"kube_cronjob_created", "kube_cronjob_status_last_successful_time");
 
 	/** A name before its labels, or before what it is compared with or divided by. */
 	private static final Pattern METRIC = Pattern.compile("\\b([a-z_]+)(?=\\{|\\)* [<>=/])");
@@ -70,20 +72,28 @@ class MonitoringTests {
 	}
 
 	@Test
-	void everyAlertLinksToItsHeadingInTheDocumentation() {
-		assertThat(rules()).allSatisfy((rule) -> {
-			String alert = text(rule, "alert");
-			String[] link = text(rule, "annotations", "runbook_url").split("/blob/main/|#");
-			assertThat(link).hasSize(3).startsWith("https://github.com/example/roster").endsWith(alert.toLowerCase());
-			assertThat(Repository.root().resolve(link[1])).content().containsPattern("(?m)^#+ " + alert + "$");
-		});
+	void everyAlertHasAHeadingInTheDocumentation() {
+		assertThat(rules())
+			.allSatisfy((rule) -> assertThat(Repository.root().resolve("src/docs/how-to/operate.md")).content()
+				.containsPattern("(?m)^#+ " + text(rule, "alert") + "$"));
+	}
+
+	@Test
+	void anAlertLinksToItsHeadingOnlyIfARunbookIsSet() {
+		assertThat(rules()).allSatisfy((rule) -> assertThat(map(rule, "annotations")).doesNotContainKey("runbook_url"));
+		Manifests linked = Manifests.rendered("roster", "1.33",
+				Map.of("monitoring.prometheusRule", true, "monitoring.runbook", "https://wiki.test/roster"));
+		assertThat(list(linked.object("PrometheusRule", "roster-alerts"), "spec", "groups", 0, "rules")).isNotEmpty()
+			.allSatisfy((rule) -> assertThat(text(rule, "annotations", "runbook_url"))
+				.isEqualTo("https://wiki.test/roster#" + text(rule, "alert").toLowerCase(Locale.ROOT)));
 	}
 
 	@Test
 	void everyAlertHasATestInWhichItFires() throws IOException {
 		Path folder = Path.of("src/test/java/io/roster/acceptance/chart");
 		String tests = Files.readString(folder.resolve("AlertsIT.java"))
-				+ Files.readString(folder.resolve("MemberAlertsIT.java"));
+				+ Files.readString(folder.resolve("MemberAlertsIT.java"))
+				+ Files.readString(folder.resolve("BackupAlertIT.java"));
 		List<String> tested = Pattern.compile("assertFires\\(\\s*\"(\\w+)\"")
 			.matcher(tests)
 			.results()

@@ -33,7 +33,7 @@ class ReferenceTests {
 
 	/** What the values say of a Secret that the chart does not make. */
 	private static final Map<String, Set<String>> EXISTING = Map.of("keys",
-			Set.of("operator-hash", "client-hash", "viewer-hash", "client", "viewer"), "users",
+			Set.of("operator-hash", "client-hash", "viewer-hash", "operator", "client", "viewer"), "users",
 			Set.of("username", "password", "client-username", "client-password"), "login", Set.of("client-secret"),
 			"certificates", Set.of("ca.crt", "tls.crt", "tls.key"));
 

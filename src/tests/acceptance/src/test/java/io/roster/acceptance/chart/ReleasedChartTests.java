@@ -10,15 +10,12 @@ import java.util.stream.Stream;
 import io.roster.acceptance.Repository;
 import io.roster.http.openapi.ReleasedLines;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-import static io.roster.acceptance.chart.Manifests.list;
-import static io.roster.acceptance.chart.Manifests.text;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** {@code helm upgrade --reuse-values} works from each release to this chart. */
@@ -58,24 +55,25 @@ class ReleasedChartTests {
 			.contains("roster-http-tls", "roster-zookeeper-tls");
 	}
 
-	/** Values that were the defaults of the chart before the page was moved. */
 	@ParameterizedTest
-	@ValueSource(strings = { "helm/OPERATIONS.md", "https://github.com/example/roster/blob/main/helm/OPERATIONS.md" })
-	void anOldRunbookIsReplacedByThePresentOne(String runbook) {
-		assertThat(link(Map.of("monitoring.prometheusRule", true, "monitoring.runbook", runbook)))
-			.isEqualTo(link(Map.of("monitoring.prometheusRule", true)));
+	@MethodSource("values")
+	void anUpgradeCanAddRoutesAndBackupsWithTheirDefaults(Path values) throws IOException {
+		Map<String, ?> added = ChartTests.and(ChartTests.ROUTES,
+				Map.of("backup.schedule", "@daily", "monitoring.prometheusRule", true));
+		Manifests upgraded = Manifests.reusing(ChartTests.CHART, values, added);
+		Manifests installed = Manifests.rendered("roster", "1.33", added);
+		for (String kind : List.of("HTTPRoute", "CronJob", "PersistentVolumeClaim", "PrometheusRule")) {
+			assertThat(upgraded.all(kind)).isNotEmpty().containsExactlyElementsOf(installed.all(kind).toList());
+		}
 	}
 
-	@Test
-	void anOwnRunbookIsKept() {
-		assertThat(link(Map.of("monitoring.prometheusRule", true, "monitoring.runbook", "https://wiki.test/roster")))
-			.startsWith("https://wiki.test/roster#");
-	}
-
-	private static String link(Map<String, ?> values) {
-		Manifests manifests = Manifests.rendered("roster", "1.33", values);
-		return text(list(manifests.all("PrometheusRule").findFirst().orElseThrow(), "spec", "groups").get(0), "rules",
-				0, "annotations", "runbook_url");
+	@ParameterizedTest
+	@ValueSource(strings = { "helm/OPERATIONS.md", "https://github.com/example/roster/blob/main/helm/OPERATIONS.md",
+			"https://github.com/example/roster/blob/main/src/docs/how-to/operate.md" })
+	void aFormerDefaultOfTheRunbookCountsAsNotSet(String runbook) {
+		Manifests manifests = Manifests.rendered("roster", "1.33",
+				Map.of("monitoring.prometheusRule", true, "monitoring.runbook", runbook));
+		assertThat(manifests.object("PrometheusRule", "roster-alerts").toString()).doesNotContain("runbook_url");
 	}
 
 }

@@ -1,0 +1,137 @@
+{{- /* The reused values of an older chart have nothing below "backup", so this file repeats the defaults. */}}
+{{- $backup := .Values.backup | default dict }}
+{{- $name := include "roster.backupName" $ }}
+{{- $labels := include "roster.labels" (dict "root" $ "part" "backup") }}
+{{- $storage := merge (dict) ($backup.storage | default dict) (dict "size" "8Gi" "className" "") }}
+{{- /* Without a schedule, the claim stays in the release as it was. Otherwise Helm could not roll back to it. */}}
+{{- $known := (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $name) }}
+{{- $annotations := dig "metadata" "annotations" dict $known }}
+{{- $isUnused := and
+  (not $backup.schedule)
+  (hasKey $annotations "roster/storage")
+  (eq (get $annotations "meta.helm.sh/release-name") .Release.Name)
+  (eq (dig "status" "phase" "" $known) "Bound") }}
+{{- if $isUnused }}
+{{- $storage = get $annotations "roster/storage" | fromJson }}
+{{- end }}
+{{- if or $backup.schedule $isUnused }}
+apiVersion: v1
+kind: PersistentVolumeClaim
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+  annotations:
+    helm.sh/resource-policy: keep
+    argocd.argoproj.io/sync-options: Prune=false,Delete=false
+    roster/storage: {{ toJson $storage | quote }}
+spec:
+  accessModes: [ReadWriteOnce]
+  {{- with $storage.className }}
+  storageClassName: {{ . | quote }}
+  {{- end }}
+  resources:
+    requests:
+      storage: {{ $storage.size | quote }}
+{{- end }}
+{{- if $backup.schedule }}
+---
+apiVersion: {{ semverCompare ">=1.21.0-0" .Capabilities.KubeVersion.Version | ternary "batch/v1" "batch/v1beta1" }}
+kind: CronJob
+metadata:
+  name: {{ $name }}
+  labels: {{- $labels | nindent 4 }}
+spec:
+  schedule: {{ $backup.schedule | quote }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    metadata:
+      labels: {{- $labels | nindent 8 }}
+    spec:
+      # A job that hangs would prevent all later backups.
+      activeDeadlineSeconds: 3600
+      template: {{- include "roster.backupPod" (dict "root" $ "script" (include "roster.backUp" $)) | nindent 8 }}
+---
+{{- /*
+Most storage classes bind a claim only when a pod uses it, and "helm --wait" waits until the claim is bound. This Job
+uses the claim at once. A Job's pod cannot be changed, so its name depends on the pod.
+*/}}
+{{- $pod := include "roster.backupPod" (dict "root" $ "script" "test -w /backups") }}
+apiVersion: batch/v1
+kind: Job
+metadata:
+  name: {{ $name }}-claim-{{ sha256sum $pod | trunc 8 }}
+  labels: {{- $labels | nindent 4 }}
+spec:
+  template: {{- $pod | nindent 4 }}
+{{- end }}
+
+{{- /* Returns the name of the CronJob and its claim. It has a prefix, because other software has backups, too. */}}
+{{- define "roster.backupName" -}}
+{{ include "roster.secretName" (dict "root" . "suffix" "backup") }}
+{{- end }}
+
+{{- /* Renders the script of the CronJob. The command writes a file "….part", and renames it when it is complete. */}}
+{{- define "roster.backUp" -}}
+set -e
+rm -f roster-*.part
+roster backup "roster-$(date -u +%Y-%m-%dT%H%M%SZ).snapshot"
+printf '%s\n' roster-????-??-??T??????Z.snapshot | sort -r | tail -n +{{ add1 (.Values.backup.keep | default 14) }} |
+  while read -r file; do rm -v "$file"; done
+{{- end }}
+
+{{- /* Renders the template of a pod that runs a script in the folder of the backups. Arguments: root, script. */}}
+{{- define "roster.backupPod" -}}
+{{- $root := .root -}}
+{{- $pod := dict
+  "root" $root
+  "part" "backup"
+  "account" "registry-server"
+  "values" $root.Values.backup
+  "image" (include "roster.image" (dict "root" $root "image" $root.Values.registryServer.image))
+  "variables" (include "roster.backupVariables" $root)
+  "mounts" (include "roster.backupMounts" $root)
+  "volumes" (include "roster.backupVolumes" $root) -}}
+metadata: {{- include "roster.podMetadata" $pod | nindent 2 }}
+spec:
+  restartPolicy: Never
+  {{- include "roster.podSpec" $pod | nindent 2 }}
+  containers:
+    - name: backup
+      {{- include "roster.container" $pod | nindent 6 }}
+      workingDir: /backups
+      command:
+        - sh
+        - -c
+        - | {{- .script | nindent 10 }}
+      {{- with $root.Values.backup.resources }}
+      resources: {{- toYaml . | nindent 8 }}
+      {{- else }}
+      resources: {{- include "roster.testResources" $root | nindent 8 }}
+      {{- end }}
+  {{- include "roster.volumes" $pod | nindent 2 }}
+{{- end }}
+
+{{- define "roster.backupVariables" -}}
+- name: ROSTER_URL
+  value: {{ include "roster.url" (dict "root" $ "part" "registry-server" "port" 8760) }}
+{{ include "roster.secretVariable" (dict
+  "name" "ROSTER_KEY" "secret" (include "roster.accessSecret" $) "key" "operator") }}
+{{- end }}
+
+{{- define "roster.backupMounts" -}}
+- {name: tmp, mountPath: /tmp}
+- {name: backups, mountPath: /backups}
+{{- if include "roster.https" $ }}
+{{ include "roster.httpsMounts" $ }}
+{{- end }}
+{{- end }}
+
+{{- define "roster.backupVolumes" -}}
+- {name: tmp, emptyDir: {}}
+- name: backups
+  persistentVolumeClaim:
+    claimName: {{ include "roster.backupName" $ }}
+{{- if include "roster.https" $ }}
+{{ include "roster.httpsVolumes" (dict "root" $ "role" "caller") }}
+{{- end }}
+{{- end }}
