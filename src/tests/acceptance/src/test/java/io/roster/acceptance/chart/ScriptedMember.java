@@ -68,8 +68,8 @@ final class ScriptedMember {
 			.redirectErrorStream(true)
 			.redirectOutput(this.folder.resolve("log").toFile());
 		builder.environment()
-			.putAll(Map.of("HOSTNAME", "zookeeper-" + this.ordinal, "POD_IP", host(this.ordinal), "CLASSPATH", classPath(), "SERVER_JVMFLAGS",
-					"-Xmx64m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
+			.putAll(Map.of("HOSTNAME", "zookeeper-" + this.ordinal, "POD_IP", host(this.ordinal), "CLASSPATH",
+					classPath(), "SERVER_JVMFLAGS", "-Xmx64m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC"));
 		this.script = builder.start();
 	}
 
