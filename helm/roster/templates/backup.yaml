@@ -4,7 +4,11 @@
 {{- $labels := include "roster.labels" (dict "root" $ "part" "backup") }}
 {{- $storage := merge (dict) ($backup.storage | default dict) (dict "size" "8Gi" "className" "") }}
 {{- /* Without a schedule, the claim stays in the release as it was. Otherwise Helm could not roll back to it. */}}
-{{- $known := (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $name) }}
+{{- $known := dict }}
+{{- /* With an external ensemble, users need no access to claims. */}}
+{{- if not .Values.externalEnsemble.connectString }}
+{{- $known = (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $name) }}
+{{- end }}
 {{- $annotations := dig "metadata" "annotations" dict $known }}
 {{- $isUnused := and
   (not $backup.schedule)

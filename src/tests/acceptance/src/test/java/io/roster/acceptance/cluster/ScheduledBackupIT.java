@@ -104,6 +104,14 @@ class ScheduledBackupIT {
 		assertThat(run(claim)).endsWith("/9Gi").isEqualTo(before);
 	}
 
+	@Test
+	void anInstallationWithAnExternalEnsembleNeedsNoAccessToClaims() {
+		run("k create role installer --verb='*' --resource=secrets,services,serviceaccounts,deployments,poddisruptionbudgets,networkpolicies",
+				"k create rolebinding installer --role=installer --user=installer",
+				"helm install roster helm/roster -n roster --kube-as-user installer --set nodeSelector.node=none,externalEnsemble.connectString=zk:2181");
+		assertThat(run("k get deployment")).contains("registry-server", "lock-service");
+	}
+
 	private void runTheCronJobOnce() {
 		run("k create job now --from=cronjob/roster-backup",
 				"k wait --for=condition=complete job/now --timeout=%ds".formatted(this.settings.timeout().toSeconds()));
