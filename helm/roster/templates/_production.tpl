@@ -15,6 +15,16 @@
     --set zookeeper.resources.requests.cpu=500m
     {{- if and $limit (include "roster.tooLittleCpu" $limit) }},zookeeper.resources.limits.cpu=500m{{ end }}
 {{- end }}
+{{- $letsVote := "-Dzookeeper.db.autocreate=true" }}
+{{- range $variable, $flags := pick ($zookeeper.env | default dict) "JVMFLAGS" "SERVER_JVMFLAGS" }}
+{{- if and (gt (int $zookeeper.members) 1) (contains $letsVote (toString $flags)) }}
+
+- With {{ $letsVote }}, a member that has lost its volumes votes, so the ensemble can lose writes.
+
+  {{ $upgrade }} \
+    --set 'zookeeper.env.{{ $variable }}={{ $flags | replace $letsVote "" | trim | replace "," "\\," }}'
+{{- end }}
+{{- end }}
 {{- end }}
 {{- $nextModes := dict "none" "offered" "offered" "preferred" "preferred" "required" }}
 {{- with get $nextModes (include "roster.tlsMode" .) }}

@@ -94,6 +94,14 @@ class PlatformTests {
 			.contains("tls.mode=preferred", "requests.cpu=500m,zookeeper.resources.limits.cpu=500m");
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "JVMFLAGS", "SERVER_JVMFLAGS" })
+	void theNotesRemoveAFlagThatLetsEmptyMembersVote(String variable) throws IOException {
+		String key = "zookeeper.env." + variable;
+		assertThat(notes(Map.of(key, "-Da=b -Dzookeeper.db.autocreate=true"))).contains("--set '" + key + "=-Da=b'");
+		assertThat(notes(Map.of(key, "-Dzookeeper.db.autocreate=false"))).doesNotContain("autocreate");
+	}
+
 	@Test
 	void theTestPodsHaveTheCpuLimitOfRegistryServer() {
 		assertThat(rendered(Map.of("registryServer.resources.limits.cpu", "700m", "tls.mode", "required")).all("Pod"))
