@@ -328,7 +328,7 @@ class RegistrarTests {
 	private static Mirror counting(Mirror mirror, AtomicInteger comparisons) {
 		return (Mirror) Proxy.newProxyInstance(Mirror.class.getClassLoader(), new Class<?>[] { Mirror.class },
 				(proxy, method, arguments) -> {
-					if (method.getName().equals("handle")) {
+					if (method.getName().equals("handleForRequests")) {
 						comparisons.incrementAndGet();
 					}
 					return method.invoke(mirror, arguments);
