@@ -5,15 +5,19 @@ import java.util.Map;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.context.event.ApplicationContextInitializedEvent;
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
+import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggerConfiguration.ConfigurationScope;
 import org.springframework.boot.logging.LoggerConfiguration.LevelConfiguration;
 import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.context.ApplicationListener;
-import org.springframework.core.annotation.Order;
+import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationEvent;
+import org.springframework.context.event.SmartApplicationListener;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -22,9 +26,11 @@ import org.springframework.util.ClassUtils;
  * <p>
  * A level that the application has set for a logger or one of its packages wins. Default
  * properties cannot do this, because they override the application's logging file.
+ * <p>
+ * With a bootstrap context, Spring Cloud resets the logging during the start and during
+ * each refresh. So the defaults are set again after both.
  */
-@Order(LoggingApplicationListener.DEFAULT_ORDER + 1)
-final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnvironmentPreparedEvent> {
+final class ZooKeeperLogLevels implements SmartApplicationListener {
 
 	private static final Map<String, LogLevel> DEFAULTS = Map.ofEntries(
 			Map.entry("org.apache.zookeeper", LogLevel.ERROR),
@@ -34,8 +40,31 @@ final class ZooKeeperLogLevels implements ApplicationListener<ApplicationEnviron
 			Map.entry("org.apache.curator.retry.ExponentialBackoffRetry", LogLevel.ERROR));
 
 	@Override
-	public void onApplicationEvent(ApplicationEnvironmentPreparedEvent event) {
-		LoggingSystem logging = LoggingSystem.get(event.getSpringApplication().getClassLoader());
+	public int getOrder() {
+		return LoggingApplicationListener.DEFAULT_ORDER + 1;
+	}
+
+	@Override
+	public boolean supportsEventType(Class<? extends ApplicationEvent> type) {
+		return SpringApplicationEvent.class.isAssignableFrom(type) || type == EnvironmentChangeEvent.class;
+	}
+
+	@Override
+	public void onApplicationEvent(ApplicationEvent event) {
+		if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
+			setDefaults(prepared.getSpringApplication().getClassLoader());
+		}
+		else if (event instanceof ApplicationContextInitializedEvent initialized) {
+			setDefaults(initialized.getSpringApplication().getClassLoader());
+		}
+		else if (event instanceof EnvironmentChangeEvent && event.getSource() instanceof ApplicationContext) {
+			// A pushed change has another source, and resets no logging.
+			setDefaults(ZooKeeperLogLevels.class.getClassLoader());
+		}
+	}
+
+	private static void setDefaults(ClassLoader classLoader) {
+		LoggingSystem logging = LoggingSystem.get(classLoader);
 		LevelConfiguration root = configuredLevel(logging, LoggingSystem.ROOT_LOGGER_NAME);
 		if (root != null && root.getName().equals(LogLevel.OFF.name())) {
 			return;

@@ -3,6 +3,7 @@ package io.roster.discovery.spring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
@@ -17,6 +18,16 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.logging.LoggingSystem;
+import org.springframework.boot.test.context.FilteredClassLoader;
+import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration.RefreshProperties;
+import org.springframework.cloud.bootstrap.config.PropertySourceLocator;
+import org.springframework.cloud.config.client.ConfigServerInstanceProvider;
+import org.springframework.cloud.context.refresh.LegacyContextRefresher;
+import org.springframework.cloud.context.scope.refresh.RefreshScope;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.Environment;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -50,13 +61,46 @@ class ZooKeeperLogLevelsTests {
 		assertThat(level(CLIENT)).isEqualTo(Level.INFO);
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "com.example, ERROR, OFF", "org.apache, DEBUG, DEBUG" })
+	void theLevelsOutlastABootstrapContextAndItsRefresh(String logger, String client, String socket) {
+		// Beside the config client, Spring Cloud ZooKeeper cannot refresh this context.
+		Thread.currentThread().setContextClassLoader(new FilteredClassLoader(ConfigServerInstanceProvider.class));
+		try (ConfigurableApplicationContext context = run("--logging.level." + logger + "=debug",
+				"--spring.cloud.bootstrap.enabled=true", "--spring.cloud.bootstrap.sources=" + Locator.class.getName(),
+				"--spring.cloud.zookeeper.enabled=false")) {
+			assertThat(context.getEnvironment().getProperty("located")).isEqualTo("true");
+			assertThat(level(CLIENT)).hasToString(client);
+			assertThat(level(SOCKET)).hasToString(socket);
+			new LegacyContextRefresher(context, new RefreshScope(), new RefreshProperties()).refreshEnvironment();
+			assertThat(level(CLIENT)).hasToString(client);
+			assertThat(level(SOCKET)).hasToString(socket);
+		}
+		finally {
+			Thread.currentThread().setContextClassLoader(ZooKeeperLogLevelsTests.class.getClassLoader());
+		}
+	}
+
 	private static void start(String... arguments) {
+		run(arguments).close();
+	}
+
+	private static ConfigurableApplicationContext run(String... arguments) {
 		LoggingSystem.get(ZooKeeperLogLevelsTests.class.getClassLoader()).cleanUp();
-		new SpringApplicationBuilder(Object.class).web(WebApplicationType.NONE).run(arguments).close();
+		return new SpringApplicationBuilder(Object.class).web(WebApplicationType.NONE).run(arguments);
 	}
 
 	private static Level level(String logger) {
 		return ((Logger) LoggerFactory.getLogger(logger)).getEffectiveLevel();
+	}
+
+	static class Locator implements PropertySourceLocator {
+
+		@Override
+		public PropertySource<?> locate(Environment environment) {
+			return new MapPropertySource("located", Map.of("located", "true"));
+		}
+
 	}
 
 }
