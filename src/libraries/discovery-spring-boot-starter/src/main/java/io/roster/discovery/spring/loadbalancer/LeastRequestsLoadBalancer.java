@@ -37,6 +37,7 @@ import org.springframework.cloud.loadbalancer.core.SelectedInstanceCallback;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.SubsetServiceInstanceListSupplier;
 import org.springframework.cloud.loadbalancer.core.ZonePreferenceServiceInstanceListSupplier;
+import org.springframework.context.ApplicationContext;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -61,7 +62,12 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private final boolean lanesEnabled;
 
+	private final ApplicationContext serviceContext;
+
 	private final AtomicBoolean missingLogged = new AtomicBoolean();
+
+	/** A name that has ever led to an instance is that of a service. */
+	private volatile boolean hasSelected;
 
 	private volatile HomeInstances home = new HomeInstances(List.of(), List.of(), true);
 
@@ -70,13 +76,15 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * back to one that supplies nothing.
 	 */
 	LeastRequestsLoadBalancer(ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers,
-			String service, ServiceLookup lookup, ReserveLookup reserves, boolean lanesEnabled) {
+			String service, ServiceLookup lookup, ReserveLookup reserves, boolean lanesEnabled,
+			ApplicationContext serviceContext) {
 		this.instances = SingletonSupplier.of(() -> instances.getIfAvailable(NoopServiceInstanceListSupplier::new));
 		this.balancers = balancers;
 		this.service = service;
 		this.lookup = lookup;
 		this.reserves = reserves;
 		this.lanesEnabled = lanesEnabled;
+		this.serviceContext = serviceContext;
 	}
 
 	@Override
@@ -222,12 +230,16 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		boolean alreadyLogged = this.missingLogged.getAndSet(true);
 		if (!alreadyLogged) {
 			logger.warn(this.lookup.explainMissing(this.service));
+			if (!this.hasSelected) {
+				Warnings.check(() -> HttpServiceGroupWarning.log(this.service, this.serviceContext));
+			}
 		}
 		return new EmptyResponse();
 	}
 
 	private Response<ServiceInstance> onSelected(ServiceInstance chosen) {
 		this.missingLogged.set(false);
+		this.hasSelected = true;
 		if (this.instances.obtain() instanceof SelectedInstanceCallback callback) {
 			callback.selectedServiceInstance(chosen);
 		}

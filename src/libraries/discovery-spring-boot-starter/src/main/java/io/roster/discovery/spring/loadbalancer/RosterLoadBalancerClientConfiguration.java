@@ -61,9 +61,10 @@ public class RosterLoadBalancerClientConfiguration {
 	@Fallback
 	@ConditionalOnMissingBean
 	ReactorLoadBalancer<ServiceInstance> rosterLoadBalancer(Environment environment, ServiceLookup lookup,
-			ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers, ReserveLookup reserves) {
+			ObjectProvider<ServiceInstanceListSupplier> instances, ServiceBalancers balancers, ReserveLookup reserves,
+			ApplicationContext context) {
 		return new LeastRequestsLoadBalancer(instances, balancers, LoadBalancerClientFactory.getName(environment),
-				lookup, reserves, environment.getProperty("roster.lanes.enabled", Boolean.class, true));
+				lookup, reserves, environment.getProperty("roster.lanes.enabled", Boolean.class, true), context);
 	}
 
 	/**
