@@ -2,6 +2,7 @@ package io.roster.acceptance.cluster;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 import org.junit.jupiter.api.AfterEach;
@@ -77,12 +78,12 @@ class RenderedSecretsIT {
 	void renderedCertificatesCanBeRenewed() {
 		apply("", "");
 		String password = password();
-		Map<String, String> before = this.cluster.secrets().get("roster-zookeeper-tls");
+		Map<String, String> before = certificates();
 		makeMutable();
 		for (String step : List.of("prepare", "switch", "")) {
 			apply("--dry-run=server --is-upgrade --set tls.renewal=" + step, "");
 		}
-		Map<String, String> after = this.cluster.secrets().get("roster-zookeeper-tls");
+		Map<String, String> after = certificates();
 		assertThat(after.get("tls.crt")).isNotEqualTo(before.get("tls.crt"));
 		assertThat(after.get("ca.crt")).isNotEqualTo(before.get("ca.crt"));
 		assertThat(password()).isEqualTo(password);
@@ -94,6 +95,10 @@ class RenderedSecretsIT {
 		assertThatIllegalStateException().isThrownBy(() -> apply("", applyOptions))
 			.withMessageContaining("field is immutable");
 		assertThat(this.cluster.secrets()).isEqualTo(before);
+	}
+
+	private Map<String, String> certificates() {
+		return Objects.requireNonNull(this.cluster.secrets().get("roster-zookeeper-tls"));
 	}
 
 	private void makeMutable() {
