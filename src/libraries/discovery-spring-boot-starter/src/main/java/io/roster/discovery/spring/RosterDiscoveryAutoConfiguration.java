@@ -23,14 +23,17 @@ import org.slf4j.LoggerFactory;
 import org.springframework.aot.hint.annotation.RegisterReflectionForBinding;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.cloud.client.ConditionalOnBlockingDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnDiscoveryEnabled;
 import org.springframework.cloud.client.ConditionalOnReactiveDiscoveryEnabled;
+import org.springframework.cloud.gateway.discovery.DiscoveryClientRouteDefinitionLocator;
 import org.springframework.cloud.zookeeper.discovery.ConditionalOnZookeeperDiscoveryEnabled;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryAutoConfiguration;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryClient;
@@ -204,6 +207,19 @@ public final class RosterDiscoveryAutoConfiguration {
 				ObjectProvider<ZookeeperDependencies> dependencies, ZookeeperDiscoveryProperties properties) {
 			return new RosterReactiveDiscoveryClient(lookup, serviceDiscovery,
 					dependencies.getIfAvailable(ZookeeperDependencies::new), properties);
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	@ConditionalOnClass(DiscoveryClientRouteDefinitionLocator.class)
+	@ConditionalOnProperty("spring.cloud.gateway.server.webflux.discovery.locator.enabled")
+	static class GatewayConfiguration {
+
+		@Bean
+		static GatewayRouteLocator.Replacement rosterGatewayRouteLocatorReplacement(
+				ConfigurableListableBeanFactory beans) {
+			return new GatewayRouteLocator.Replacement(beans);
 		}
 
 	}
