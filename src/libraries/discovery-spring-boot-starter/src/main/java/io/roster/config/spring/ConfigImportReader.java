@@ -58,7 +58,8 @@ import org.springframework.security.crypto.encrypt.TextEncryptor;
  * reads them as soon as ZooKeeper answers. Without {@code optional:}, the start fails.
  * <p>
  * In a test, an optional import does not wait if the connection is refused. A test slice
- * skips an optional import, unless the test has its own address or import.
+ * skips an optional import, unless the test has its own address or import. The bootstrap
+ * context of a test skips what the application would skip: see {@link BootstrapOfTest}.
  */
 @Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
 public final class ConfigImportReader implements EnvironmentPostProcessor {
@@ -109,7 +110,12 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		else if (!ZnodeConfigResource.isEnabled(Binder.get(environment))) {
 			remove(imports, sources);
 		}
-		else if (isSkippedBySlice(new TestEnvironment(environment), imports)) {
+		else if (isBootstrap(application) && isSkippedByTest(environment, imports)) {
+			this.bootstrap.addCloseListener((event) -> BootstrapOfTest.skipImport(event.getApplicationContext()));
+			remove(imports, sources);
+		}
+		else if (!isBootstrap(application) && (BootstrapOfTest.hasSkippedImport(application)
+				|| isSkippedBySlice(new TestEnvironment(environment), imports))) {
 			this.log.info("This test slice skips the optional configuration in ZooKeeper. To read it, set "
 					+ CONNECT_STRING + " in the properties of the test");
 			remove(imports, sources);
@@ -120,6 +126,21 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		else {
 			connectAndImport(environment, application, imports);
 		}
+	}
+
+	private static boolean isBootstrap(SpringApplication application) {
+		return application.getAllSources().contains(BootstrapImportSelectorConfiguration.class);
+	}
+
+	/** Decides for a bootstrap context what the application would decide without it. */
+	private static boolean isSkippedByTest(ConfigurableEnvironment bootstrap, List<PendingImport> imports) {
+		TestEnvironment test = new TestEnvironment(bootstrap);
+		if (!test.isTest() || test.hasEmbeddedRoster()) {
+			return false;
+		}
+		ConfigurableEnvironment application = BootstrapOfTest.previewApplication(bootstrap);
+		return !ZnodeConfigResource.isZooKeeperEnabled(Binder.get(application))
+				|| isSkippedBySlice(new TestEnvironment(application), imports);
 	}
 
 	private static boolean isSkippedBySlice(TestEnvironment test, List<PendingImport> imports) {
@@ -167,7 +188,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
 		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values().contexts());
 		config.start(read(mirrors, imports, properties, config));
-		boolean isBootstrap = application.getAllSources().contains(BootstrapImportSelectorConfiguration.class);
+		boolean isBootstrap = isBootstrap(application);
 		StartCheck check;
 		try {
 			// The bootstrap context cannot use its own TextEncryptor yet, so only the

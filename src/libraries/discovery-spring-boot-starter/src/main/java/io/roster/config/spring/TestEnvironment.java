@@ -40,6 +40,13 @@ final class TestEnvironment {
 	}
 
 	/**
+	 * Returns whether the test has {@code @EmbeddedRoster}, which sets this property.
+	 */
+	boolean hasEmbeddedRoster() {
+		return this.environment.getProperty("roster.test.embedded", boolean.class, false);
+	}
+
+	/**
 	 * Returns whether the test is a Spring Boot test slice, such as a
 	 * {@code @WebMvcTest}.
 	 */

@@ -42,8 +42,12 @@ final class ZnodeConfigResource extends ConfigDataResource {
 	 * enabled, which is the default.
 	 */
 	static boolean isEnabled(Binder binder) {
-		return binder.bind("spring.cloud.zookeeper.enabled", Boolean.class).orElseGet(() -> true)
+		return isZooKeeperEnabled(binder)
 				&& binder.bind("spring.cloud.zookeeper.config.enabled", Boolean.class).orElseGet(() -> true);
+	}
+
+	static boolean isZooKeeperEnabled(Binder binder) {
+		return binder.bind("spring.cloud.zookeeper.enabled", Boolean.class).orElseGet(() -> true);
 	}
 
 	@Override

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.function.Consumer;
 
 import io.roster.ensemble.LocalEnsemble;
@@ -20,12 +21,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
 import org.springframework.context.ApplicationContext;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ActiveProfiles;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.TestContext;
@@ -119,6 +122,38 @@ class TestEnvironmentTests {
 		run(SliceWithAddress.class, hasDatabase("stored"));
 	}
 
+	@Test
+	void aSliceWithABootstrapContextDoesNotConnect() throws IOException {
+		writeBootstrapFiles(OPTIONAL, "");
+		run(SliceWithBootstrap.class, hasDatabase("own").andThen(TestEnvironmentTests::assertNoClient));
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "optional:zookeeper:", "zookeeper:" })
+	void aProfileSwitchesTheImportOfABootstrapContextOff(String location) throws IOException {
+		writeBootstrapFiles(location, "spring.cloud.zookeeper.enabled=false");
+		run(FullWithBootstrap.class, hasDatabase("own").andThen(TestEnvironmentTests::assertNoClient));
+	}
+
+	@Test
+	void otherTestsReadTheImportOfABootstrapContext() throws IOException {
+		writeBootstrapFiles(OPTIONAL, "");
+		run(FullWithBootstrap.class, hasDatabase("stored"));
+		writeBootstrapFiles(OPTIONAL, "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
+		run(SliceWithBootstrap.class, hasDatabase("stored"));
+	}
+
+	private static void assertNoClient(ApplicationContext context) {
+		assertThat(context.getParent()).isNotNull();
+		assertThat(BeanFactoryUtils.beanNamesForTypeIncludingAncestors(context, CuratorFramework.class)).isEmpty();
+	}
+
+	private static void writeBootstrapFiles(String location, String forTests) throws IOException {
+		writeFiles(location, "", forTests);
+		Files.move(folder.resolve("application.properties"), folder.resolve("bootstrap.properties"),
+				StandardCopyOption.REPLACE_EXISTING);
+	}
+
 	private static void writeFiles(String location, String forAllProfiles, String forTests) throws IOException {
 		Files.writeString(folder.resolve("application.properties"), """
 				spring.application.name=shop
@@ -140,11 +175,15 @@ class TestEnvironmentTests {
 
 	private static void run(Class<?> testClass, Consumer<ApplicationContext> assertions) {
 		TestContext test = new TestContextManager(testClass).getTestContext();
+		ApplicationContext context = test.getApplicationContext();
 		try {
-			assertions.accept(test.getApplicationContext());
+			assertions.accept(context);
 		}
 		finally {
 			test.markApplicationContextDirty(null);
+			if (context.getParent() instanceof ConfigurableApplicationContext bootstrap) {
+				bootstrap.close();
+			}
 		}
 	}
 
@@ -172,6 +211,22 @@ class TestEnvironmentTests {
 
 	@JsonTest
 	static class JsonSlice extends WithFiles {
+
+	}
+
+	@TestPropertySource(properties = { "spring.cloud.bootstrap.enabled=true", "spring.cloud.config.enabled=false",
+			"spring.cloud.bootstrap.additional-location=file:${" + FOLDER + "}/" })
+	abstract static class WithBootstrap extends WithFiles {
+
+	}
+
+	@SpringBootTest
+	static class FullWithBootstrap extends WithBootstrap {
+
+	}
+
+	@JsonTest
+	static class SliceWithBootstrap extends WithBootstrap {
 
 	}
 
