@@ -64,6 +64,8 @@ class ConfigShapesTests {
 
 	private static final String IMPORT = "spring.config.import: ['optional:zookeeper:']";
 
+	private static final String UNCHECKED = "The values in ZooKeeper are not checked";
+
 	private static final TextEncryptor ENCRYPTOR = new OwnEncryptor();
 
 	private static LocalEnsemble ensemble;
@@ -100,7 +102,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
-	void anImportInBootstrapYmlIsCheckedAndReportedOnce() throws Exception {
+	void anImportInBootstrapYmlIsCheckedAndReportedOnce(CapturedOutput output) throws Exception {
 		ConfigOperator operator = operator("early");
 		operator.write("mutable.number=8");
 		try (ConfigurableApplicationContext context = bootstrap("early", List.of(address(), IMPORT),
@@ -118,10 +120,42 @@ class ConfigShapesTests {
 			operator.push("mutable.number");
 			assertThat(bean(context).getNumber()).isEqualTo(1);
 			assertThat(reports("early")).hasSize(1);
+			assertThat(output).doesNotContain(UNCHECKED);
 			await().ignoreExceptions()
 				.untilAsserted(() -> assertThat(client.getChildren().forPath("/servers"))
 					.filteredOn((name) -> name.startsWith("early"))
 					.hasSize(1));
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void anApplicationThatInheritsNoImportIsWarnedOnce(boolean isHidden, CapturedOutput output) throws Exception {
+		ConfigOperator operator = operator("unaware-" + isHidden);
+		operator.write("mutable.number=8");
+		try (ConfigurableApplicationContext context = startBootstrap(application(), operator.application(),
+				List.of(address(), isHidden ? IMPORT : ""), "--spring.config.import=optional:configtree:/missing/")) {
+			assertThat(bean(context).getNumber()).isEqualTo(8);
+			context.getBean(ContextRefresher.class).refresh();
+			assertThat(output).containsOnlyOnce(UNCHECKED).contains("remove spring-cloud-starter-bootstrap");
+			assertThat(reports(operator.application())).isEmpty();
+		}
+	}
+
+	@Test
+	void aParentDoesNotReportForAChildThatInheritsNoImport(CapturedOutput output) throws Exception {
+		operator("orphan").write("mutable.number=8");
+		List<String> bootstrapYml = List.of(address(), IMPORT);
+		try (ConfigurableApplicationContext parent = startBootstrap(new SpringApplication(Parent.class), "orphan",
+				bootstrapYml, "--" + TestApplication.NO_SERVER)) {
+			await().until(() -> !reports("orphan").isEmpty());
+			SpringApplication childApplication = application();
+			childApplication.addInitializers(new ParentContextApplicationContextInitializer(parent));
+			try (ConfigurableApplicationContext child = startBootstrap(childApplication, "orphan", bootstrapYml)) {
+				assertThat(bean(child).getNumber()).isEqualTo(8);
+				assertThat(output).containsOnlyOnce(UNCHECKED);
+				await().until(() -> reports("orphan").get(0).contexts().isEmpty());
+			}
 		}
 	}
 
@@ -322,22 +356,27 @@ class ConfigShapesTests {
 
 	private ConfigurableApplicationContext bootstrap(String name, List<String> bootstrapYml,
 			List<String> applicationYml, String... own) throws Exception {
+		Path late = Files.write(this.folder.resolve("application.yml"), applicationYml);
+		ConfigurableApplicationContext context = startBootstrap(
+				application("spring.config.additional-location=" + late), name, bootstrapYml, own);
+		await().until(() -> !reports(name).isEmpty());
+		return context;
+	}
+
+	private ConfigurableApplicationContext startBootstrap(SpringApplication application, String name,
+			List<String> bootstrapYml, String... own) throws Exception {
 		// Beside the config client, Spring Cloud ZooKeeper cannot refresh a bootstrap
 		// context that a property has switched on.
-		Thread.currentThread().setContextClassLoader(new FilteredClassLoader(ConfigServerInstanceProvider.class));
+		ClassLoader withoutConfigClient = new FilteredClassLoader(ConfigServerInstanceProvider.class);
+		Thread.currentThread().setContextClassLoader(withoutConfigClient);
 		Path early = Files.write(this.folder.resolve("bootstrap.yml"), bootstrapYml);
-		Path late = Files.write(this.folder.resolve("application.yml"), applicationYml);
-		SpringApplication application = application("spring.config.additional-location=" + late);
 		Stream<String> arguments = Stream.of("--spring.cloud.bootstrap.enabled=true",
 				"--spring.cloud.bootstrap.additional-location=" + early, "--spring.application.name=" + name,
 				"--spring.cloud.config.enabled=false", "--spring.cloud.zookeeper.config.enabled=true");
 		application.addInitializers(new BootstrapCloser());
-		application.addBootstrapRegistryInitializer((registry) -> this.leftOpen
-			.add(() -> CloseableUtils.closeQuietly(((BootstrapContext) registry).get(CuratorFramework.class))));
-		ConfigurableApplicationContext context = application
-			.run(Stream.concat(arguments, Stream.of(own)).toArray(String[]::new));
-		await().until(() -> !reports(name).isEmpty());
-		return context;
+		application.addBootstrapRegistryInitializer((registry) -> this.leftOpen.add(() -> CloseableUtils
+			.closeQuietly(((BootstrapContext) registry).getOrElse(CuratorFramework.class, null))));
+		return application.run(Stream.concat(arguments, Stream.of(own)).toArray(String[]::new));
 	}
 
 	private static String bootstrapSource(Class<?> configuration) {

@@ -61,9 +61,21 @@ record CombinedReport(String application, List<ContextReport> parts) {
 			.flatMap((part) -> part.hiddenLists().stream())
 			.distinct()
 			.toList();
-		String instance = this.parts.get(this.parts.size() - 1).instance();
-		return new ReportOnConfig(this.application, instance, revision(), imports, refused, notes, hidden, !truncated)
+		return new ReportOnConfig(this.application, instance(), revision(), imports, refused, notes, hidden, !truncated)
 			.toJson();
+	}
+
+	/**
+	 * Returns a report that says nothing about any value.
+	 */
+	String toJsonWithoutImports() {
+		return new ReportOnConfig(this.application, instance(), revision(), List.of(), List.of(), List.of(), List.of(),
+				false)
+			.toJson();
+	}
+
+	private String instance() {
+		return this.parts.get(this.parts.size() - 1).instance();
 	}
 
 	/**

@@ -31,6 +31,9 @@ public final class ReportPublisher {
 	/** The session in which the owner has read its values. */
 	private long ownerSession;
 
+	/** Whether a child context takes changes that no part of the report knows of. */
+	private boolean unchecked;
+
 	public ReportPublisher(ConfigurableApplicationContext owner, CuratorFramework client) {
 		this.owner = owner;
 		this.connectString = client.getZookeeperClient().getCurrentConnectionString();
@@ -57,6 +60,23 @@ public final class ReportPublisher {
 	 */
 	public void withdraw() {
 		outermost().write();
+	}
+
+	/**
+	 * Stops the parents of a context from reporting on the instance's values, because
+	 * that context has no import, and takes changes on its own.
+	 */
+	public static void markParentsUnchecked(ApplicationContext context) {
+		for (ApplicationContext parent = context.getParent(); parent != null; parent = parent.getParent()) {
+			if (parent.containsLocalBean(BEAN_NAME)) {
+				parent.getBean(BEAN_NAME, ReportPublisher.class).markUnchecked();
+			}
+		}
+	}
+
+	private synchronized void markUnchecked() {
+		this.unchecked = true;
+		write();
 	}
 
 	private ReportPublisher outermost() {
@@ -88,7 +108,8 @@ public final class ReportPublisher {
 	private synchronized void write() {
 		this.parts.keySet().removeIf(ConfigurableApplicationContext::isClosed);
 		if (!this.parts.isEmpty() && !this.owner.isClosed()) {
-			String json = new CombinedReport(application(), List.copyOf(this.parts.values())).toJson();
+			CombinedReport report = new CombinedReport(application(), List.copyOf(this.parts.values()));
+			String json = this.unchecked ? report.toJsonWithoutImports() : report.toJson();
 			// A parent's runner can start a child before the parent is ready.
 			long session = this.parts.containsKey(this.owner) ? this.ownerSession : this.node.session();
 			this.node.publish(json, () -> json, session);
