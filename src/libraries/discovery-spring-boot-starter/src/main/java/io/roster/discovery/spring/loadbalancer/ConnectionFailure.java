@@ -56,6 +56,14 @@ public final class ConnectionFailure {
 	private static final String STREAM_LIMIT_MESSAGE = "too many concurrent streams";
 
 	/**
+	 * Parts of the messages with which {@link HttpURLConnection} and the JDK's client
+	 * reject a request body that does not match its {@code Content-Length}.
+	 */
+	private static final Set<String> WRONG_LENGTH_MESSAGES = Set.of("too many bytes written",
+			"insufficient data written", "Incomplete output stream", "Too many bytes in request body",
+			"Too few bytes returned by the publisher");
+
+	/**
 	 * The read timeouts of Reactor Netty, Jetty and the WebFlux gateway. The class must
 	 * match exactly, because a subclass of {@link TimeoutException} indicates an
 	 * exhausted connection pool.
@@ -165,11 +173,16 @@ public final class ConnectionFailure {
 	 */
 	private static boolean isUnrelatedToConnection(Throwable cause) {
 		if (isInstanceOfAny(cause, NON_CONNECTION_FAILURES) || NETTY_WRITE_TIMEOUT.equals(cause.getClass().getName())
-				|| STREAM_LIMIT_MESSAGE.equals(cause.getMessage())) {
+				|| STREAM_LIMIT_MESSAGE.equals(cause.getMessage()) || isWrongContentLength(cause)) {
 			return true;
 		}
 		boolean isRootCause = cause.getCause() == null;
 		return isRootCause && !isIoFailure(cause) && !(cause instanceof GeneralSecurityException);
+	}
+
+	private static boolean isWrongContentLength(Throwable cause) {
+		String message = cause.getMessage();
+		return message != null && WRONG_LENGTH_MESSAGES.stream().anyMatch(message::contains);
 	}
 
 	private static boolean isBeforeSending(Throwable cause) {

@@ -16,8 +16,10 @@ import feign.Client;
 import feign.Request;
 import feign.Response;
 import io.roster.discovery.InstanceData;
+import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
 import org.jspecify.annotations.NullMarked;
@@ -174,6 +176,30 @@ class OwnFeignClientTests {
 			assertThatIOException().isThrownBy(() -> post(client, "/drop"));
 			assertThat(this.receivedBaggage).hasSize(1);
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "2, false", "40, false", "2, true", "40, true" })
+	void aPutWithAWrongContentLengthFailsOnceAndEjectsNoInstance(String length, boolean subclass) {
+		String name = "healthy-" + this.service;
+		context.getBean(Registrar.class)
+			.register(name, InstanceData.at("127.0.0.1", this.server.getAddress().getPort()));
+		await().until(() -> context.getBean(ServiceLookup.class).routable(name).size() == 1);
+		Client urlConnection = (request, options) -> {
+			this.exchanges.incrementAndGet();
+			return new Client.Default(null, null).execute(request, options);
+		};
+		Client client = asBean(
+				subclass ? new FeignBlockingLoadBalancerClient(urlConnection, this.balancer, this.factory, List.of()) {
+				} : new FeignBlockingLoadBalancerClient(urlConnection, this.balancer, this.factory, List.of()));
+		Request request = Request.create(Request.HttpMethod.PUT, "http://" + name + "/",
+				Map.of("Content-Length", List.of(length)), new byte[6], StandardCharsets.UTF_8, null);
+		for (int sent = 1; sent <= 10; sent++) {
+			assertThatIOException().isThrownBy(() -> client.execute(request, new Request.Options()));
+			assertThat(this.exchanges).hasValue(sent);
+		}
+		assertThat(context.getBean(ServiceBalancers.class).ejections(context.getBean(Directory.class).instances(name)))
+			.isEmpty();
 	}
 
 	/**
