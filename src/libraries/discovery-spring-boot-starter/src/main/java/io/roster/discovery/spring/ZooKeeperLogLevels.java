@@ -1,7 +1,10 @@
 package io.roster.discovery.spring;
 
 import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +12,8 @@ import org.springframework.boot.context.event.ApplicationContextInitializedEvent
 import org.springframework.boot.context.event.ApplicationEnvironmentPreparedEvent;
 import org.springframework.boot.context.event.SpringApplicationEvent;
 import org.springframework.boot.context.logging.LoggingApplicationListener;
+import org.springframework.boot.context.properties.bind.Bindable;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.logging.LogLevel;
 import org.springframework.boot.logging.LoggerConfiguration;
 import org.springframework.boot.logging.LoggerConfiguration.ConfigurationScope;
@@ -18,6 +23,7 @@ import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ApplicationEvent;
 import org.springframework.context.event.SmartApplicationListener;
+import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -52,18 +58,19 @@ final class ZooKeeperLogLevels implements SmartApplicationListener {
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
 		if (event instanceof ApplicationEnvironmentPreparedEvent prepared) {
-			setDefaults(prepared.getSpringApplication().getClassLoader());
+			setDefaults(prepared.getSpringApplication().getClassLoader(), prepared.getEnvironment());
 		}
 		else if (event instanceof ApplicationContextInitializedEvent initialized) {
-			setDefaults(initialized.getSpringApplication().getClassLoader());
+			setDefaults(initialized.getSpringApplication().getClassLoader(),
+					initialized.getApplicationContext().getEnvironment());
 		}
-		else if (event instanceof EnvironmentChangeEvent && event.getSource() instanceof ApplicationContext) {
+		else if (event instanceof EnvironmentChangeEvent && event.getSource() instanceof ApplicationContext context) {
 			// A pushed change has another source, and resets no logging.
-			setDefaults(ZooKeeperLogLevels.class.getClassLoader());
+			setDefaults(ZooKeeperLogLevels.class.getClassLoader(), context.getEnvironment());
 		}
 	}
 
-	private static void setDefaults(ClassLoader classLoader) {
+	private static void setDefaults(ClassLoader classLoader, Environment environment) {
 		LoggingSystem logging = LoggingSystem.get(classLoader);
 		LevelConfiguration root = configuredLevel(logging, LoggingSystem.ROOT_LOGGER_NAME);
 		if (root != null && root.getName().equals(LogLevel.OFF.name())) {
@@ -72,13 +79,27 @@ final class ZooKeeperLogLevels implements SmartApplicationListener {
 		// Filter before setting any level, so that a default is not mistaken for the
 		// configured parent of another logger.
 		Map<String, LogLevel> levels = new HashMap<>(DEFAULTS);
-		levels.keySet().removeIf((logger) -> isConfigured(logging, logger));
+		Set<String> grouped = groupedLoggers(environment);
+		levels.keySet().removeIf((logger) -> isConfigured(logging, grouped, logger));
 		levels.forEach(logging::setLogLevel);
 	}
 
-	private static boolean isConfigured(LoggingSystem logging, String logger) {
+	/** Spring Cloud's reset drops the levels of groups. */
+	private static Set<String> groupedLoggers(Environment environment) {
+		Set<String> loggers = new HashSet<>();
+		Binder.get(environment)
+			.bind("logging.group", Bindable.mapOf(String.class, String[].class))
+			.ifBound((groups) -> groups.forEach((group, members) -> {
+				if (environment.containsProperty("logging.level." + group)) {
+					loggers.addAll(List.of(members));
+				}
+			}));
+		return loggers;
+	}
+
+	private static boolean isConfigured(LoggingSystem logging, Set<String> grouped, String logger) {
 		for (String name = logger; !name.isEmpty(); name = ClassUtils.getPackageName(name)) {
-			if (configuredLevel(logging, name) != null) {
+			if (grouped.contains(name) || configuredLevel(logging, name) != null) {
 				return true;
 			}
 		}

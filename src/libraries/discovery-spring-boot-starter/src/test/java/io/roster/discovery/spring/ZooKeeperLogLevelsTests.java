@@ -81,6 +81,14 @@ class ZooKeeperLogLevelsTests {
 		}
 	}
 
+	@Test
+	void aGroupGetsNoDefaultBesideABootstrapContext() {
+		start("--logging.group.ensemble=org.apache.zookeeper,org.apache.curator", "--logging.level.ensemble=info",
+				"--spring.cloud.bootstrap.enabled=true", "--spring.cloud.bootstrap.sources=" + Locator.class.getName(),
+				"--spring.cloud.zookeeper.enabled=false");
+		assertThat(((Logger) LoggerFactory.getLogger("org.apache.zookeeper")).getLevel()).isIn(null, Level.INFO);
+	}
+
 	private static void start(String... arguments) {
 		run(arguments).close();
 	}
