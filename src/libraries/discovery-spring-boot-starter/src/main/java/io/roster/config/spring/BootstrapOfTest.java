@@ -9,15 +9,21 @@ import org.apache.commons.logging.LogFactory;
 import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
+import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.env.OriginTrackedMapPropertySource;
 import org.springframework.cloud.bootstrap.BootstrapApplicationListener;
+import org.springframework.cloud.zookeeper.config.ZookeeperConfigProperties;
+import org.springframework.cloud.zookeeper.config.ZookeeperPropertySourceLocator;
 import org.springframework.context.ApplicationContextInitializer;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.core.env.AbstractEnvironment;
+import org.springframework.core.env.CompositePropertySource;
 import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.Environment;
 import org.springframework.core.env.PropertySource;
 
 /**
@@ -87,28 +93,46 @@ final class BootstrapOfTest
 	}
 
 	/**
-	 * The client stays for now, because another bean of this context may need it.
+	 * Both beans stay, because another bean may need them.
 	 */
 	@Override
 	public void postProcessBeanFactory(ConfigurableListableBeanFactory beans) {
-		removeIfUnused(LOCATOR_BEAN);
+		if (beans.containsBeanDefinition(LOCATOR_BEAN)) {
+			this.beans.removeBeanDefinition(LOCATOR_BEAN);
+			this.beans.registerBeanDefinition(LOCATOR_BEAN, new RootBeanDefinition(EmptyLocator.class));
+		}
 		if (beans.containsBeanDefinition(CLIENT_BEAN)) {
 			beans.getBeanDefinition(CLIENT_BEAN).setLazyInit(true);
 		}
 	}
 
 	/**
-	 * A client in the parent context would switch on the application's discovery.
+	 * A client in the parent context would switch the application's discovery on again.
 	 */
 	@Override
 	public void initialize(ConfigurableApplicationContext application) {
-		removeIfUnused(CLIENT_BEAN);
+		boolean isUnused = this.beans.containsBeanDefinition(CLIENT_BEAN) && !this.beans.containsSingleton(CLIENT_BEAN);
+		if (isUnused && !ZnodeConfigResource.isZooKeeperEnabled(Binder.get(application.getEnvironment()))) {
+			this.beans.removeBeanDefinition(CLIENT_BEAN);
+		}
 	}
 
-	private void removeIfUnused(String name) {
-		if (this.beans.containsBeanDefinition(name) && !this.beans.containsSingleton(name)) {
-			this.beans.removeBeanDefinition(name);
+	static final class EmptyLocator extends ZookeeperPropertySourceLocator {
+
+		EmptyLocator(ZookeeperConfigProperties properties) {
+			super(null, properties);
 		}
+
+		@Override
+		public List<String> getContexts() {
+			return List.of();
+		}
+
+		@Override
+		public PropertySource<?> locate(Environment environment) {
+			return new CompositePropertySource("zookeeper");
+		}
+
 	}
 
 }

@@ -139,8 +139,13 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			return false;
 		}
 		ConfigurableEnvironment application = BootstrapOfTest.previewApplication(bootstrap);
-		return !ZnodeConfigResource.isZooKeeperEnabled(Binder.get(application))
-				|| isSkippedBySlice(new TestEnvironment(application), imports);
+		if (!ZnodeConfigResource.isZooKeeperEnabled(Binder.get(application))) {
+			return true;
+		}
+		boolean hasOwnBootstrapFile = test.overrides("spring.cloud.bootstrap.name")
+				|| test.overrides("spring.cloud.bootstrap.location");
+		return !hasOwnBootstrapFile && isSkippedBySlice(test, imports)
+				&& isSkippedBySlice(new TestEnvironment(application), imports);
 	}
 
 	private static boolean isSkippedBySlice(TestEnvironment test, List<PendingImport> imports) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.Objects;
 import java.util.function.Consumer;
 
 import io.roster.ensemble.LocalEnsemble;
@@ -27,6 +28,7 @@ import org.springframework.boot.test.autoconfigure.json.JsonTest;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.boot.webmvc.test.autoconfigure.WebMvcTest;
+import org.springframework.cloud.zookeeper.config.ZookeeperPropertySourceLocator;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.ActiveProfiles;
@@ -125,7 +127,11 @@ class TestEnvironmentTests {
 	@Test
 	void aSliceWithABootstrapContextDoesNotConnect() throws IOException {
 		writeBootstrapFiles(OPTIONAL, "");
-		run(SliceWithBootstrap.class, hasDatabase("own").andThen(TestEnvironmentTests::assertNoClient));
+		run(SliceWithBootstrap.class, hasDatabase("own").andThen((context) -> {
+			var bootstrap = (ConfigurableApplicationContext) Objects.requireNonNull(context.getParent());
+			assertThat(bootstrap.getBeanFactory().getSingletonNames()).noneMatch((name) -> name.endsWith("Framework"));
+			assertThat(context.getBean(ZookeeperPropertySourceLocator.class).getContexts()).isEmpty();
+		}));
 	}
 
 	@ParameterizedTest
@@ -141,6 +147,20 @@ class TestEnvironmentTests {
 		run(FullWithBootstrap.class, hasDatabase("stored"));
 		writeBootstrapFiles(OPTIONAL, "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
 		run(SliceWithBootstrap.class, hasDatabase("stored"));
+	}
+
+	@Test
+	void aSliceReadsFromTheEnsembleInItsOwnBootstrapProfile() throws IOException {
+		writeBootstrapFiles(OPTIONAL, "");
+		String address = "spring.cloud.zookeeper.connect-string=" + ensemble.connectString();
+		Files.writeString(folder.resolve("application.properties"), address);
+		Path own = Files.writeString(folder.resolve("bootstrap-test.properties"), address);
+		try {
+			run(SliceWithBootstrap.class, hasDatabase("stored"));
+		}
+		finally {
+			Files.delete(own);
+		}
 	}
 
 	private static void assertNoClient(ApplicationContext context) {
