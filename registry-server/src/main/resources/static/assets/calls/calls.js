@@ -212,6 +212,23 @@ function renderStatePill(end, call) {
   return html`<span class="pill ${tone}">${describeState(call, end)}</span>`;
 }
 
+/** Returns the label of a service's tab: {count, tone}. */
+export function summarizeServiceCalls(name) {
+  if (!liveData.calls.loaded) {
+    return {};
+  }
+  const calls = [...callsTo(name), ...callsFrom(name)];
+  // A caller in a lane does not mark the service that it calls.
+  const troubled = calls.filter(
+    (call) => isTroubled(call) && (call.caller === name || !parseLaneName(call.caller)),
+  );
+  let tone = troubled.length > 0 ? 'warn' : '';
+  if (troubled.some(({ state }) => state !== 'EJECTED')) {
+    tone = 'bad';
+  }
+  return { count: calls.length, tone };
+}
+
 /** Renders the incoming and outgoing calls for the page of a service. */
 export function renderServiceCalls(name) {
   const graph = neighbourGraph(name, serviceLink);

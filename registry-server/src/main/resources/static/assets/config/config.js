@@ -7,11 +7,15 @@ import { redraw, state } from '../store.js';
 import { link, navigateTo, replaceRoute } from '../router.js';
 import { hasRole } from '../session.js';
 import { renderError } from '../dialog.js';
+import {
+  describeScope,
+  groupProfiles,
+  parseConfigName,
+  renderApplicationCard,
+} from './application-card.js';
 import { breakable, marked } from './breakable.js';
 import { askAdd } from './changes.js';
-import { loadSteps, renderHistory, renderSteps } from './history.js';
-import { renderKeptValues, renderUnusedNote, renderWarnings } from './usage.js';
-import { renderValues } from './values.js';
+import { loadSteps, renderHistory } from './history.js';
 import { renderAnonymousNote } from '../shared/author.js';
 import './messages.js';
 
@@ -58,7 +62,7 @@ async function load() {
     answeredSearch = search;
     error = null;
     const showsAll = state.route.view === 'config' && !application && !searchText;
-    if (showsAll && applications.applications.length === 1) {
+    if (showsAll && groupProfiles(applications.applications).length === 1) {
       replaceRoute('config', [applications.applications[0].name]);
     }
   } catch (failure) {
@@ -130,22 +134,6 @@ export function onEvent(event) {
   }
 }
 
-/**
- * Describes which applications and profile a configuration name applies to. Returns an empty string
- * for a plain application name.
- */
-function describeScope(name) {
-  const [application, profile] = name.split(',');
-  if (name === 'application') {
-    return t('config.all');
-  }
-  if (!profile) {
-    return '';
-  }
-  const scope = application === 'application' ? t('config.all') : application;
-  return t('config.profile', { name: scope, profile });
-}
-
 function onSearchInput({ target }) {
   searchText = target.value;
   // The back button returns to the application from which the search began.
@@ -155,7 +143,7 @@ function onSearchInput({ target }) {
 
 /** Renders the search field. Without a selected application, the list or the results follow. */
 function renderApplications(selected) {
-  const count = applications.applications.length;
+  const count = groupProfiles(applications.applications).length;
   const allLink = html`<a href=${link('config')}>${t('config.showall', { count })}</a>`;
   const addButton = html`<button class="quiet small" @click=${() => askAdd(selected, load)}>
     ${t('config.add')}
@@ -182,14 +170,15 @@ function renderApplications(selected) {
 }
 
 function renderListOrResults() {
-  const all = applications.applications;
+  const all = groupProfiles(applications.applications);
   if (all.length === 0) {
     return html`<p class="empty">${t('config.none')}</p>`;
   }
   if (!answeredSearch) {
     return renderList(all);
   }
-  const named = all.filter(({ name }) => name.toLowerCase().includes(answeredSearch.toLowerCase()));
+  const matches = ({ name }) => name.toLowerCase().includes(answeredSearch.toLowerCase());
+  const named = all.filter(({ members }) => members.some(matches));
   if (named.length === 0 && applications.found?.total === 0) {
     return html`<p class="empty" role="status">
       ${t('config.search.none', { text: answeredSearch })}
@@ -206,15 +195,19 @@ function renderList(listed) {
   </ul>`;
 }
 
-function renderApplication({ name, properties: count }) {
+/** The link leads to the shared values, or to the first profile if there are none. */
+function renderApplication({ name, members, properties: count }) {
   const hasRefusals = applications.refused?.properties.some(
-    (property) => property.application === name,
+    (property) => parseConfigName(property.application).application === name,
   );
-  const [, profile] = name.split(',');
-  const scope = profile ? t('config.step.profile', { profile }) : describeScope(name);
+  const profiles = members
+    .map((member) => parseConfigName(member.name).profile)
+    .filter(Boolean)
+    .map((profile) => t('config.step.profile', { profile }));
+  const scope = [describeScope(name), ...profiles].filter(Boolean).join(' · ');
   return html`<li>
     <span>
-      <a href=${link('config', [name])}>${marked(name, answeredSearch)}</a>
+      <a href=${link('config', [members[0].name])}>${marked(name, answeredSearch)}</a>
       <small>${scope}</small>
       ${hasRefusals ? html`<span class="pill bad">${t('config.refuses')}</span>` : nothing}
     </span>
@@ -266,43 +259,14 @@ function renderMatches(application, matches) {
   </tbody>`;
 }
 
-function renderTabs(application, isSteps) {
-  const renderTab = (label, query, isCurrent) =>
-    html`<a
-      href=${link('config', [application], query)}
-      aria-current=${isCurrent ? 'page' : nothing}
-      >${label}</a
-    >`;
-  return html`<nav class="segments" aria-label=${application}>
-    ${renderTab(t('config.properties'), {}, !isSteps)}
-    ${renderTab(t('config.steps'), { tab: 'steps' }, isSteps)}
-  </nav>`;
-}
-
 function renderSelected(route) {
-  const { application } = selectedConfig;
-  const notes = [
-    renderWarnings(selectedConfig),
-    renderUnusedNote(selectedConfig),
-    renderKeptValues(selectedConfig),
-  ];
-  return html`<section class="card">
-    <div class="title">
-      <h2>${application} <small>${describeScope(application)}</small></h2>
-      ${renderTabs(application, showsSteps(route))}
-    </div>
-    ${notes}${renderTabContent(route)}
-  </section>`;
-}
-
-function renderTabContent(route) {
-  if (!showsSteps(route)) {
-    return renderValues(selectedConfig, route.query.q, load);
-  }
-  if (steps) {
-    return renderSteps(selectedConfig.application, steps, load);
-  }
-  return error ? nothing : html`<p class="empty reading">${t('config.steps.reading')}</p>`;
+  return renderApplicationCard(applications, steps, {
+    showsSteps: showsSteps(route),
+    search: route.query.q,
+    error,
+    reload: load,
+    linkTo: (name, isSteps) => link('config', [name], isSteps ? { tab: 'steps' } : {}),
+  });
 }
 
 function renderCards(route) {

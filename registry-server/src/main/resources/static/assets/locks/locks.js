@@ -204,10 +204,7 @@ function renderTasks(searchText) {
 }
 
 function renderLockList(searchText) {
-  const found = findMatches(searchText)
-    .filter(({ task }) => !task)
-    .sort(longestWaitFirst);
-  const longest = age(found[0]?.waitingSince);
+  const found = findMatches(searchText).filter(({ task }) => !task);
   const listed = [...locks.values()].filter(({ task }) => !task).length;
   const count = Math.max(counts.locks, listed);
   let summary = t('locks.count', { count });
@@ -223,15 +220,22 @@ function renderLockList(searchText) {
       <input type="search" .value=${searchText} autocomplete="off" @input=${onSearchInput} />
     </label>
     <p class="soft" role="status">${summary} ${partialNote}</p>
-    ${renderLockTable(found, longest, count)}
+    ${renderLockTable(found, count)}
   </div>`;
 }
 
-function renderLockTable(found, longest, count) {
+function renderLockTable(found, count) {
   if (found.length === 0) {
     const key = count === 0 ? 'locks.none' : 'locks.nothing';
     return html`<p class="empty">${t(key)}</p>`;
   }
+  return renderLocks(found);
+}
+
+/** Renders a table of locks, with the longest wait first. */
+export function renderLocks(unsorted) {
+  const found = unsorted.toSorted(longestWaitFirst);
+  const longest = age(found[0].waitingSince);
   return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('view.locks')}>
       <table class="unbroken stack">
         <thead>
@@ -326,10 +330,7 @@ export function view(route) {
       <p class="empty reading">${t('locks.loading')}</p>`;
   }
   if (!lockService.available) {
-    return html`${heading}
-      <div class="note warn" role="alert">
-        <strong>${t('locks.trouble.' + lockService.trouble)}</strong>${renderUnavailableReason()}
-      </div>`;
+    return html`${heading}${renderUnavailable(lockService)}`;
   }
   if (route.parts.length > 0) {
     return renderLockPage(selectedLockName());
@@ -339,9 +340,10 @@ export function view(route) {
   return html`${heading}${above}${renderLockList(q)}${renderTasks(q)}${below}`;
 }
 
-function renderUnavailableReason() {
-  if (lockService.trouble === 'none') {
-    return nothing;
-  }
-  return html`<p><code>${lockService.reason}</code></p>`;
+/** Says why the lock service is not available. */
+export function renderUnavailable({ trouble, reason }) {
+  const details = trouble === 'none' ? nothing : html`<p><code>${reason}</code></p>`;
+  return html`<div class="note warn" role="alert">
+    <strong>${t('locks.trouble.' + trouble)}</strong>${details}
+  </div>`;
 }

@@ -17,19 +17,23 @@ let ownersByLock = new Map();
 let locksByName = new Map();
 let count = 0;
 let taskCount = 0;
+let answered = false;
 let timer = null;
+let pollIntervalMs = POLL_INTERVAL_MS;
 
 /**
  * Searches for a part of a name, and repeats the search until the text changes. An empty text stops
  * the search.
  */
-export function searchOwners(text) {
+export function searchOwners(text, intervalMs = POLL_INTERVAL_MS) {
+  pollIntervalMs = intervalMs;
   if (text !== searchText) {
     searchText = text;
     ownersByLock = new Map();
     locksByName = new Map();
     count = 0;
     taskCount = 0;
+    answered = false;
     clearTimeout(timer);
     timer = text ? setTimeout(runSearch, DEBOUNCE_MS) : null;
   }
@@ -39,8 +43,10 @@ async function runSearch() {
   const text = searchText;
   // If the request fails, the view still matches the locks by name.
   const path = 'lock-service/locks?search=' + encodeURIComponent(text);
-  const { locks, all } = await callApi('GET', path).catch(() => ({ locks: [] }));
+  const answer = await callApi('GET', path).catch(() => null);
+  const { locks, all } = answer ?? { locks: [] };
   if (text === searchText) {
+    answered = answer !== null;
     ownersByLock = new Map(
       locks.map(({ name, holders, match }) => [
         name,
@@ -58,7 +64,8 @@ async function runSearch() {
     );
     taskCount = all?.tasks ?? locks.filter(({ task }) => task).length;
     count = all?.locks ?? locksByName.size - taskCount;
-    timer = setTimeout(runSearch, POLL_INTERVAL_MS);
+    clearTimeout(timer);
+    timer = setTimeout(runSearch, pollIntervalMs);
     redraw();
   }
 }
@@ -68,6 +75,9 @@ async function runSearch() {
  * queue.
  */
 export const hasOwner = (lock) => ownersByLock.has(lock);
+
+/** Returns whether the last request of the search has succeeded. */
+export const isAnswered = () => answered;
 
 /** Returns the matching owner of a lock with its queue position, if any: {owner, place}. */
 export const matchedOwner = (lock) => ownersByLock.get(lock);

@@ -49,6 +49,7 @@ class CallGraphIT {
 		console.text("bikesvc 127.0.0.1:8082 is up, but fails: status 500 for").press("Enter");
 		assertThat(console.row(":8082")).containsText("ejected by 3 of 3");
 		assertThat(console.row(":8081")).containsText("no ejection reported");
+		console.tab("Calls").click();
 		assertThat(console.main().locator(".calls li"))
 			.containsText(new String[] { "consumer 2 instances ejects an instance of this service",
 					"gateway 1 instance", "stock from 3 instances" });
@@ -93,7 +94,7 @@ class CallGraphIT {
 	private void aShareHasItsLaneAndBothPercentages(CallScene scene, ConsolePage console) {
 		scene.register("stock@canary", 8052);
 		Http.put(scene.uri("/api/v1/lanes/canary/share"), "{\"percent\":20}");
-		for (String view : new String[] { "services/stock", "overview" }) {
+		for (String view : new String[] { "services/stock?tab=events", "overview" }) {
 			console.show(view);
 			assertThat(console.main().locator("ol.events")).containsText("lane canary 0% → 20%");
 		}
@@ -113,13 +114,13 @@ class CallGraphIT {
 		assertThat(centre).containsText("gateway");
 		console.page().keyboard().press("Tab");
 		assertThat(centre).isFocused();
-		console.show("services/bikesvc");
+		console.show("services/bikesvc?tab=calls");
 		console.main().locator(".calls summary").press("Enter");
 		assertThat(console.main().getByLabel("Called by").locator("li:visible")).hasCount(153);
 	}
 
 	private void aPhoneShowsItInChinese(ConsolePage phone) {
-		for (String view : new String[] { "services/bikesvc", "overview" }) {
+		for (String view : new String[] { "services/bikesvc?tab=calls", "overview" }) {
 			phone.show(view);
 			assertThat(phone.main().locator(".graph .rest")).hasText("另有 151 个");
 			assertThat(phone.width()).isEqualTo(360);
@@ -144,7 +145,7 @@ class CallGraphIT {
 			assertThat(page.main().locator(".graph [aria-current] strong")).hasText(service);
 			assertThat(boxes(page).evaluateAll("all => all.every(box => box.scrollHeight <= box.clientHeight)"))
 				.isEqualTo(true);
-			page.show("services/" + service);
+			page.show("services/" + service + "?tab=calls");
 			assertThat(page.main().locator(".failure")).containsText("75%");
 		}
 		assertThat(console.main().locator(".calls li").first()).containsText("about 75% of its calls fail");

@@ -60,6 +60,11 @@ final class ConfigScene {
 
 	void begin() throws Exception {
 		this.server.connect();
+		fill();
+	}
+
+	/** Writes the values and the reports to a server that is connected. */
+	void fill() throws Exception {
 		for (int i = 0; i < SERVICES.size(); i++) {
 			store(SERVICE_VALUES.formatted(i, SERVICES.get(i)));
 		}

@@ -86,7 +86,7 @@ class ConfigStepsIT {
 			search(console).fill("nowhere");
 			assertThat(console.text("No application name, property or value contains “nowhere”.")).isVisible();
 			search(console).clear();
-			assertThat(link(console, "stock,prod")).isVisible();
+			assertThat(link(console, "stock")).hasAttribute("href", "#/config/stock%2Cprod");
 		}
 	}
 

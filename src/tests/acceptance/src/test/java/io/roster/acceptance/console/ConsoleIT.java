@@ -206,6 +206,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			asked.dialog().getByLabel("Reason").fill("does not answer");
 			kill("demo-bikesvc", 1);
 			assertThat(service.row(killed)).hasCount(0);
+			service.tab("Events").click();
 			assertThat(service.main().locator("ol.events")).containsText("session expired");
 			assertThat(overview.text("bikesvc: only 1 up, of 2 in the last hour.")).isVisible();
 			asked.press(asked.dialog(), "Drain");
@@ -382,7 +383,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 						URI.create("http://" + balancer.connectString()))) {
 			IntStream.rangeClosed(9921, 9926).forEach(ConsoleIT::registerOnce);
 			console.page().clock().install();
-			console.go("services/once");
+			console.go("services/once?tab=events");
 			console.signIn(KEY);
 			Locator lines = console.main().locator("ol.events li");
 			assertThat(lines).containsText(FEW_EVENTS + " instances");

@@ -84,7 +84,8 @@ public final class ConsolePage implements AutoCloseable {
 	 */
 	List<String> views() {
 		return Stream.concat(sections().stream(),
-				Stream.of("services/bikesvc", "services?q=127.0.0", "hosts/127.0.0.1", "locks/" + QUEUE,
+				Stream.of("services/bikesvc", "services/bikesvc?tab=calls", "services/bikesvc?tab=config",
+						"services/bikesvc?tab=locks", "services/bikesvc?tab=events", "services?q=127.0.0", "hosts/127.0.0.1", "locks/" + QUEUE,
 						"ensemble/elections", "ensemble/simulator", "ensemble/configuration",
 						"tree/servers/bikesvc0000000000", "config/bikesvc/ride.price"))
 			.toList();
@@ -115,6 +116,11 @@ public final class ConsolePage implements AutoCloseable {
 
 	Locator button(String name) {
 		return this.page.getByRole(AriaRole.BUTTON, new Page.GetByRoleOptions().setName(name).setExact(true));
+	}
+
+	/** Returns a tab of a service's page. */
+	Locator tab(String name) {
+		return main().locator("nav.tabs a").filter(new Locator.FilterOptions().setHasText(name));
 	}
 
 	Locator dialog() {

@@ -113,7 +113,7 @@ class NightIT {
 
 	@Test
 	void theChartsOfAServiceHaveOneTimeAxisAndNoOutageBeforeTheFirstInstance() {
-		try (ConsolePage console = open("services/" + Night.FLAPPING)) {
+		try (ConsolePage console = open("services/" + Night.FLAPPING + "?tab=events")) {
 			Locator bars = console.main().locator("dl.bars svg");
 			assertThat(console.text("instances, at most 2")).isVisible();
 			assertThat(bars).hasCount(3);
@@ -138,7 +138,7 @@ class NightIT {
 
 	@Test
 	void ongoingEventsKeepTheirPositionDuringUpdates() {
-		try (ConsolePage console = open("services/" + Night.FLAPPING)) {
+		try (ConsolePage console = open("services/" + Night.FLAPPING + "?tab=events")) {
 			Locator lines = console.main().locator("ol.events > li");
 			assertThat(lines).not().hasCount(0);
 			String first = lines.first().locator(".pill").textContent();

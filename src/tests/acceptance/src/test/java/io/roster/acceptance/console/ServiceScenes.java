@@ -67,7 +67,9 @@ interface ServiceScenes {
 			console.choose(row, "Send requests again");
 			console.agree("Send requests again");
 			assertThat(console.main().locator("#instances")).containsText("2 of 2 up");
+			console.tab("Events").click();
 			assertThat(console.main().locator("ol.events")).containsText("draining");
+			console.tab("Instances").click();
 
 			console.choose(row, "Take out of service");
 			console.dialog().getByLabel("Reason").fill("disk full");
@@ -106,7 +108,9 @@ interface ServiceScenes {
 			Http.delete(bikesvc().resolve("stopped/instances/" + ids.get(0)));
 			assertThat(console.row(ids.get(0)).locator(".pill").first()).hasText("left");
 			assertThat(console.main().locator(".pill.bad").count()).isZero();
+			console.tab("Events").click();
 			assertThat(console.main().locator("ol.events")).containsText("stopped normally");
+			assertThat(console.main().locator(".pill.bad").count()).isZero();
 			assertThat(console.main().getByLabel("The last hour: 2 joined, 1 left, 1 now")).isVisible();
 			assertThat(console.main().evaluate(UNEXPLAINED)).isEqualTo("");
 			console.go("overview");

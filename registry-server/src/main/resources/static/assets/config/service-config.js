@@ -1,0 +1,138 @@
+// The tab Configuration of a service's page. The parameters profile and show of the URL select what
+// it shows.
+
+import { html, nothing } from '../lib.js';
+import { t } from '../i18n.js';
+import { callApi, apiPath } from '../api.js';
+import { redraw } from '../store.js';
+import { link } from '../router.js';
+import { renderError } from '../dialog.js';
+import { liveData, parseLaneName } from '../model.js';
+import { groupProfiles, parseConfigName, renderApplicationCard } from './application-card.js';
+import { loadSteps } from './history.js';
+import { renderAnonymousNote } from '../shared/author.js';
+import './messages.js';
+
+/** The stream reports changes made through this server. Polling detects all others. */
+const POLL_INTERVAL_MS = 5_000;
+/** Delay that combines the events of many simultaneous writes into one reload. */
+const RELOAD_DELAY_MS = 200;
+
+/** {name, showsSteps}, or null outside of a service's page. Only the open tab has a name. */
+let wanted = null;
+let answer = null;
+let steps = null;
+let error = null;
+let pollTimer = null;
+let reloadTimer = null;
+let latestRequestId = 0;
+
+const applicationOf = (service) => parseLaneName(service)?.service ?? service;
+
+/** Ignores the response if a newer request has been sent. */
+async function load() {
+  if (!wanted) {
+    return;
+  }
+  const requestId = ++latestRequestId;
+  const { name, showsSteps } = wanted;
+  let answers = [answer, steps];
+  let failure = null;
+  try {
+    answers = await Promise.all([
+      callApi('GET', name ? apiPath`config?selected=${name}` : 'config'),
+      showsSteps ? loadSteps(name) : null,
+    ]);
+  } catch (caught) {
+    failure = caught;
+  }
+  if (requestId === latestRequestId) {
+    [answer, steps] = answers;
+    error = failure;
+    redraw();
+  }
+}
+
+/** Loads the number of properties, and if the tab is open, its content. */
+export function enter(service, query, isOpen) {
+  const application = applicationOf(service);
+  const name = query.profile ? application + ',' + query.profile : application;
+  const previous = wanted;
+  wanted = isOpen ? { name, showsSteps: query.show === 'steps' } : {};
+  if (!previous || previous.name !== wanted.name || previous.showsSteps !== wanted.showsSteps) {
+    error = null;
+    load();
+  }
+  pollTimer ??= setInterval(() => {
+    if (wanted.name && !document.hidden) {
+      load();
+    }
+  }, POLL_INTERVAL_MS);
+}
+
+export function leave() {
+  wanted = null;
+  clearInterval(pollTimer);
+  pollTimer = null;
+}
+
+export function onEvent(event) {
+  if (event === 'config' && wanted) {
+    reloadTimer ??= setTimeout(() => {
+      reloadTimer = null;
+      load();
+    }, RELOAD_DELAY_MS);
+  }
+}
+
+/** Returns the label of the tab: {count, tone}. */
+export function summarize(service) {
+  const application = applicationOf(service);
+  const hasRefusals = liveData.refusals.properties.some(
+    (property) => parseConfigName(property.application).application === application,
+  );
+  const tone = hasRefusals ? 'bad' : '';
+  if (!answer) {
+    return { tone };
+  }
+  const group = groupProfiles(answer.applications).find(({ name }) => name === application);
+  return { count: group?.properties ?? 0, tone };
+}
+
+function renderCard(service) {
+  if (!wanted?.name || answer?.selected?.application !== wanted.name) {
+    return error ? nothing : html`<p class="empty reading">${t('overview.unknown')}</p>`;
+  }
+  const linkTo = (name, showsSteps) => {
+    const { profile } = parseConfigName(name);
+    return link('services', [service], {
+      tab: 'config',
+      ...(profile && { profile }),
+      ...(showsSteps && { show: 'steps' }),
+    });
+  };
+  const page = { showsSteps: wanted.showsSteps, error, reload: load, linkTo };
+  return html`<div class="config-view">${renderApplicationCard(answer, steps, page)}</div>`;
+}
+
+/** Shared values reach every service, so the tab leads to them. */
+function renderSharedLink() {
+  const shared = groupProfiles(answer?.applications ?? []).find(
+    ({ name }) => name === 'application',
+  );
+  if (!shared) {
+    return nothing;
+  }
+  return html`<p>
+    <a href=${link('config', [shared.members[0].name])}
+      >${t('config.count', { count: shared.properties })} · ${t('config.all')} →</a
+    >
+  </p>`;
+}
+
+export function render(service) {
+  const staleNote = html`<p class="note warn" role="status">${t('config.stale')}</p>`;
+  return html`${renderAnonymousNote()} ${answer?.stale ? staleNote : nothing}
+    ${error ? renderError(error) : nothing} ${renderCard(service)} ${renderSharedLink()}
+    <p class="soft">${t('config.about')}</p>`;
+}
