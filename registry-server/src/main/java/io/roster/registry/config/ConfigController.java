@@ -1,13 +1,8 @@
 package io.roster.registry.config;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Function;
 
-import io.roster.http.problem.InvalidRequestException;
-import io.roster.http.stream.WriterThreads;
 import io.roster.registry.shared.changes.Author;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -17,7 +12,6 @@ import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.http.CacheControl;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
@@ -34,8 +28,7 @@ import org.springframework.web.bind.annotation.RestController;
 
 /**
  * Controller that reads the configuration of applications, and writes or deletes single
- * properties. Each read first gives this replica up to two seconds to catch up with
- * ZooKeeper, and is marked as stale if that fails.
+ * properties.
  */
 @Tag(name = "Configuration",
 		description = "Configuration that running applications receive immediately, in the layout of "
@@ -45,10 +38,6 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class ConfigController {
 
-	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(2);
-
-	private static final int MAX_STEPS = 1000;
-
 	private final ConfigTree tree;
 
 	private final ConfigWriter writer;
@@ -57,7 +46,7 @@ class ConfigController {
 
 	private final ConfigViews views;
 
-	private final WriterThreads threads;
+	private final FreshReads reads;
 
 	@Operation(summary = "List the configured applications, and what instances refuse")
 	@GetMapping
@@ -67,7 +56,7 @@ class ConfigController {
 			@Parameter(description = "Also return the properties whose key or value contains this text, in any case.",
 					example = "redis") @RequestParam(required = false) @Nullable String search) {
 		String valid = (selected != null) ? PropertyKey.requireValidApplication(selected) : null;
-		return respondAfterCatchUp((isBehind) -> this.views.applications(valid, search, isBehind));
+		return this.reads.respond((isBehind) -> this.views.applications(valid, search, isBehind));
 	}
 
 	/**
@@ -80,28 +69,7 @@ class ConfigController {
 	@GetMapping("/{application}")
 	CompletableFuture<ResponseEntity<ApplicationView>> application(@PathVariable String application) {
 		String valid = PropertyKey.requireValidApplication(application);
-		return respondAfterCatchUp((isBehind) -> this.views.application(valid, isBehind));
-	}
-
-	@Operation(summary = "List the steps of an application",
-			description = "The latest comes first. With a profile, only the steps that have written it.")
-	@GetMapping("/{application}/history/steps")
-	CompletableFuture<ResponseEntity<StepsView>> steps(@PathVariable String application,
-			@Parameter(description = "The maximum number of steps, from 1 to 1000.") @RequestParam(
-					defaultValue = "100") int limit) {
-		String valid = PropertyKey.requireValidApplication(application);
-		int maxSteps = InvalidRequestException.checked("limit", limit, MAX_STEPS);
-		return respondAfterCatchUp((isBehind) -> this.views.steps(valid, maxSteps, isBehind));
-	}
-
-	@Operation(summary = "Show what a step has changed")
-	@ApiResponse(responseCode = "404", description = "The history does not have this step.")
-	@GetMapping("/{application}/history/steps/{version}")
-	CompletableFuture<ResponseEntity<StepDiffView>> stepDiff(@PathVariable String application,
-			@Parameter(description = "The step.", example = "4294967320") @PathVariable String version) {
-		String valid = PropertyKey.requireValidApplication(application);
-		String step = Step.requireValidVersion(version);
-		return respondAfterCatchUp((isBehind) -> this.views.stepDiff(valid, step, isBehind));
+		return this.reads.respond((isBehind) -> this.views.application(valid, isBehind));
 	}
 
 	@Operation(summary = "List the versions of a property",
@@ -112,7 +80,7 @@ class ConfigController {
 	CompletableFuture<ResponseEntity<VersionsView>> versions(@PathVariable String application,
 			@PathVariable String key) {
 		PropertyKey valid = PropertyKey.createValidated(application, key);
-		return respondAfterCatchUp((isBehind) -> this.tree.versions(valid, isBehind));
+		return this.reads.respond((isBehind) -> this.tree.versions(valid, isBehind));
 	}
 
 	/**
@@ -161,19 +129,6 @@ class ConfigController {
 				Precondition.fromHeaders(ifMatch, null));
 		return this.writer.write(List.of(deletion), Author.of(request, reason))
 			.thenApply((written) -> ResponseEntity.noContent().build());
-	}
-
-	/**
-	 * The {@code view} receives {@code true} if catching up has failed or timed out,
-	 * because the mirrors take longer to detect an unresponsive ensemble.
-	 */
-	private <T> CompletableFuture<ResponseEntity<T>> respondAfterCatchUp(Function<Boolean, T> view) {
-		return this.tree.catchUp()
-			.orTimeout(CATCH_UP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-			.handleAsync((done, failure) -> {
-				boolean isBehind = failure != null;
-				return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(view.apply(isBehind));
-			}, this.threads::execute);
 	}
 
 }

@@ -46,7 +46,7 @@ import org.springframework.stereotype.Component;
 @Component
 public class ConfigTree {
 
-	static final String HISTORY_ROOT = ZnodeRoots.CONFIG_HISTORY;
+	public static final String HISTORY_ROOT = ZnodeRoots.CONFIG_HISTORY;
 
 	private final JsonMapper json;
 
@@ -104,7 +104,7 @@ public class ConfigTree {
 	/**
 	 * Returns the path of the znode below which the values are stored.
 	 */
-	String root() {
+	public String root() {
 		return this.values.root();
 	}
 
@@ -114,7 +114,7 @@ public class ConfigTree {
 	 * delivers its watch events before any later reply on the same handle. If the sync
 	 * fails, so does the future, and the mirrors keep their last known content.
 	 */
-	CompletableFuture<Void> catchUp() {
+	public CompletableFuture<Void> catchUp() {
 		return Znodes.inStepWith(this.values, this.records).sync().thenCompose((synced) -> {
 			synced.requireSuccess();
 			return CompletableFuture.allOf(this.values.caughtUp(), this.records.caughtUp());
@@ -212,7 +212,7 @@ public class ConfigTree {
 	/**
 	 * Returns the path of the znode that contains the properties of an application.
 	 */
-	String pathOf(String application) {
+	public String pathOf(String application) {
 		return root() + "/" + application;
 	}
 
@@ -245,7 +245,7 @@ public class ConfigTree {
 	/**
 	 * Returns whether the mirrored values may be out of date.
 	 */
-	boolean isStale() {
+	public boolean isStale() {
 		return this.values.stale();
 	}
 
@@ -274,7 +274,7 @@ public class ConfigTree {
 	/**
 	 * Returns a snapshot of the history records, which may not be loaded yet.
 	 */
-	Snapshot records() {
+	public Snapshot records() {
 		return this.records.snapshot();
 	}
 
@@ -282,7 +282,7 @@ public class ConfigTree {
 	 * Returns a snapshot of the values. Throws an exception if the values or the history
 	 * records have not been loaded yet.
 	 */
-	OwnValues requireLoadedValues() {
+	public OwnValues requireLoadedValues() {
 		OwnValues snapshot = values();
 		Problem.requireLoaded(snapshot.loaded() && records().loaded(), this.values::refusal);
 		return snapshot;
@@ -330,7 +330,7 @@ public class ConfigTree {
 	}
 
 	/** Returns the version in a history record, or {@code null} if it is invalid. */
-	@Nullable PropertyVersion parse(Node node) {
+	public @Nullable PropertyVersion parse(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();
 		if (data == null || stat == null) {

@@ -71,25 +71,6 @@ public class ConfigViews {
 	}
 
 	/**
-	 * Returns the latest steps of an application. Fails if the history is not loaded yet.
-	 */
-	StepsView steps(String application, int limit, boolean isBehind) {
-		ApplicationHistory history = new ApplicationHistory(this.tree, application);
-		List<Step> steps = history.steps();
-		return new StepsView(history.application(), isBehind || this.tree.isStale(), steps.size(),
-				steps.stream().limit(limit).toList());
-	}
-
-	/**
-	 * Returns what a step has changed. Fails if there is no such step, or if the history
-	 * is not loaded yet.
-	 */
-	StepDiffView stepDiff(String application, String version, boolean isBehind) {
-		ApplicationHistory history = new ApplicationHistory(this.tree, application);
-		return StepDiffView.of(history, history.requireStep(version), isBehind || this.tree.isStale());
-	}
-
-	/**
 	 * Returns the stored and the deleted properties of an application, with their usage.
 	 * Suggests a similar name if the application has no instances. Fails if the values
 	 * are not loaded yet, but not if the application is unknown.

@@ -29,7 +29,7 @@ import org.springframework.stereotype.Component;
 @Slf4j
 @Component
 @RequiredArgsConstructor
-class ConfigWriter {
+public class ConfigWriter {
 
 	private static final int MAX_ATTEMPTS = 5;
 
@@ -63,7 +63,7 @@ class ConfigWriter {
 	 * Applies the edits like {@link #write(List, Author)}, and marks the step as an undo
 	 * or a rollback.
 	 */
-	CompletableFuture<StepView> write(List<Edit> edits, Author author, @Nullable Reversal reversal) {
+	public CompletableFuture<StepView> write(List<Edit> edits, Author author, @Nullable Reversal reversal) {
 		Znodes znodes = Znodes.of(this.coordination);
 		CompletableFuture<StepView> committed = commit(znodes, edits, author, reversal, MAX_ATTEMPTS)
 			.thenCompose((reply) -> readCommittedVersion(znodes, reply));
@@ -90,7 +90,7 @@ class ConfigWriter {
 	 * Validates the edits without changing any value. Throws the exception with which
 	 * {@link #write} would reject them.
 	 */
-	void validate(List<Edit> edits, Author author) {
+	public void validate(List<Edit> edits, Author author) {
 		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, null, edits).operations();
 	}
 

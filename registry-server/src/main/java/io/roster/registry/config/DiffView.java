@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The differences between a configuration file and the stored values.
  */
 @Schema(name = "ConfigurationDiff", description = "What a file would change.")
-record DiffView(@Schema(description = "What differs") List<Line> changes,
+public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		@Schema(description = "What is stored as it is in the file") List<Line> unchanged,
 		@Schema(description = "What acts differently than in Spring Cloud Config Server",
 				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings) {
@@ -107,7 +107,7 @@ record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 */
 	@Schema(name = "ConfigurationDiffLine", description = "A property, as it is stored and as the file has it.")
 	@JsonInclude(JsonInclude.Include.NON_NULL)
-	record Line(@Schema(description = "Missing without a profile", example = "dev") @Nullable String profile,
+	public record Line(@Schema(description = "Missing without a profile", example = "dev") @Nullable String profile,
 			@Schema(example = "ride.price") String key,
 			@Schema(description = "Missing for a new property", example = "2.50") @Nullable String before,
 			@Schema(description = "Missing for a deletion", example = "2.75") @Nullable String value,

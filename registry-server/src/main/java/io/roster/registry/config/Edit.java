@@ -9,5 +9,5 @@ import org.jspecify.annotations.Nullable;
  * @param value the new value, or {@code null} to delete the property
  * @param condition the precondition that the current version must meet
  */
-record Edit(PropertyKey key, @Nullable String value, Precondition condition) {
+public record Edit(PropertyKey key, @Nullable String value, Precondition condition) {
 }

@@ -31,7 +31,7 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 public class OldVersions {
 
-	static final Duration KEPT_AFTER_DELETION = Duration.ofDays(30);
+	public static final Duration KEPT_AFTER_DELETION = Duration.ofDays(30);
 
 	/**
 	 * The minimum age of a record before a missing value counts as deleted. A record can
@@ -51,7 +51,7 @@ public class OldVersions {
 	 * Returns whether the history of a property that was deleted at the given time may be
 	 * gone by now.
 	 */
-	static boolean mayHaveForgottenSince(Instant time, Instant now) {
+	public static boolean mayHaveForgottenSince(Instant time, Instant now) {
 		return time.isBefore(now.minus(KEPT_AFTER_DELETION));
 	}
 

@@ -18,7 +18,7 @@ import io.roster.registry.shared.ZnodeRoots;
  * @param history the snapshot of the history records
  * @param kafkaFolders the paths of Kafka's folders
  */
-record OwnValues(String root, Snapshot all, Snapshot history, Set<String> kafkaFolders) implements Snapshot {
+public record OwnValues(String root, Snapshot all, Snapshot history, Set<String> kafkaFolders) implements Snapshot {
 
 	/** Returns whether a write of the property would change Kafka's data. */
 	boolean isReservedForKafka(PropertyKey key) {

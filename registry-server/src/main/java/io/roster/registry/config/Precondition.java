@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param version the expected version, {@link #ANY}, {@link #NONE}, or {@code null} for
  * an unconditional change
  */
-record Precondition(@Nullable String version) {
+public record Precondition(@Nullable String version) {
 
 	/**
 	 * The marker for a property that must exist, in any version.
@@ -25,7 +25,7 @@ record Precondition(@Nullable String version) {
 	/**
 	 * The representation of {@link #NONE} in a JSON body. No transaction has this zxid.
 	 */
-	static final String NO_VERSION = "0";
+	public static final String NO_VERSION = "0";
 
 	/**
 	 * Parses the expected version in a request body, rejecting a value that is not a
@@ -33,7 +33,7 @@ record Precondition(@Nullable String version) {
 	 * @param field the name of the field, for the error message
 	 * @param version the version, {@link #NO_VERSION}, or {@code null} for no condition
 	 */
-	static Precondition ofVersion(String field, @Nullable String version) {
+	public static Precondition ofVersion(String field, @Nullable String version) {
 		if (version != null && !version.matches("\\d{1,19}")) {
 			throw new InvalidRequestException(field,
 					field + " is a property's version, such as \"4294967311\", or \"0\" for a new property.");

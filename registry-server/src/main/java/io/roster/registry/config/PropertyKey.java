@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * comma and a profile
  * @param key the name of the property, in Spring's notation
  */
-record PropertyKey(String application, String key) {
+public record PropertyKey(String application, String key) {
 
 	private static final int MAX_NAME_LENGTH = 200;
 
@@ -60,7 +60,7 @@ record PropertyKey(String application, String key) {
 	/**
 	 * Returns the application name, rejecting a name that is too long or malformed.
 	 */
-	static String requireValidApplication(String application) {
+	public static String requireValidApplication(String application) {
 		if (application.length() > MAX_NAME_LENGTH || !APPLICATION.matcher(application).matches()) {
 			throw new InvalidRequestException("application",
 					"application is a name such as bikesvc or bikesvc,dev, of up to 200 letters, digits, '.', '-', '_' "
@@ -88,12 +88,12 @@ record PropertyKey(String application, String key) {
 	}
 
 	/** Returns the application in a name such as {@code bikesvc,dev}. */
-	static String withoutProfile(String context) {
+	public static String withoutProfile(String context) {
 		return context.split(",", 2)[0];
 	}
 
 	/** Returns the profile in a name such as {@code bikesvc,dev}, or {@code null}. */
-	static @Nullable String profileOf(String context) {
+	public static @Nullable String profileOf(String context) {
 		int comma = context.indexOf(',');
 		return (comma >= 0) ? context.substring(comma + 1) : null;
 	}

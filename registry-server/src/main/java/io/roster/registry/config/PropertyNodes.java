@@ -23,13 +23,13 @@ import org.apache.zookeeper.data.Stat;
  * precedence over {@code pay/limit}
  * @param duplicates the other znodes that map to the same property
  */
-record PropertyNodes(Node node, List<Node> duplicates) {
+public record PropertyNodes(Node node, List<Node> duplicates) {
 
 	/**
 	 * Returns the properties below the znode of an application, by name.
 	 * @param context the path of the application's znode
 	 */
-	static SortedMap<String, PropertyNodes> findBelow(Snapshot snapshot, String context) {
+	public static SortedMap<String, PropertyNodes> findBelow(Snapshot snapshot, String context) {
 		SortedMap<String, PropertyNodes> properties = new TreeMap<>();
 		collect(snapshot, context, context.length() + 1, properties);
 		return properties;
@@ -74,14 +74,14 @@ record PropertyNodes(Node node, List<Node> duplicates) {
 	/**
 	 * Returns the {@link Stat} of the znode, or an empty one if it is unknown.
 	 */
-	static Stat stat(Node node) {
+	public static Stat stat(Node node) {
 		return Objects.requireNonNullElseGet(node.stat(), Stat::new);
 	}
 
 	/**
 	 * Returns the value decoded as UTF-8, or an empty string if the znode has no data.
 	 */
-	String value() {
+	public String value() {
 		byte[] data = this.node.data();
 		return (data != null) ? new String(data, StandardCharsets.UTF_8) : "";
 	}
@@ -89,7 +89,7 @@ record PropertyNodes(Node node, List<Node> duplicates) {
 	/**
 	 * Returns the version of the value, which is the mzxid of its znode.
 	 */
-	String version() {
+	public String version() {
 		return Long.toString(stat(this.node).getMzxid());
 	}
 

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "PropertyVersion", description = "A value, or its deletion, with its author and time.")
 @JsonInclude(JsonInclude.Include.ALWAYS)
-record PropertyVersion(
+public record PropertyVersion(
 		@Schema(description = "The id of the transaction that wrote this version",
 				example = "4294967320") String version,
 		@Schema(description = "The value, null for a deletion", example = "2.75") @Nullable String value,

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * An undo without a reason has no blank, as in the releases.
  */
 @Schema(name = "ConfigurationReversal", description = "Marks an undo or a rollback.")
-record Reversal(Kind kind, @Schema(description = "The step that was undone, or whose values were brought back",
+public record Reversal(Kind kind, @Schema(description = "The step that was undone, or whose values were brought back",
 		example = "4294967311") String step) {
 
 	private static final Pattern MARKED = Pattern.compile("(Undo of| Undo of| Rollback to) step (\\d{1,19})");
@@ -23,7 +23,7 @@ record Reversal(Kind kind, @Schema(description = "The step that was undone, or w
 	private static final String SEPARATOR = ": ";
 
 	/** Returns the reason that the step has if its author gives none. */
-	String defaultReason() {
+	public String defaultReason() {
 		return ((this.kind == Kind.UNDO) ? "Undo of step " : "Rollback to step ") + this.step;
 	}
 
@@ -57,7 +57,7 @@ record Reversal(Kind kind, @Schema(description = "The step that was undone, or w
 		return (parts.length == 2) ? parts[1] : mark.defaultReason();
 	}
 
-	enum Kind {
+	public enum Kind {
 
 		UNDO, ROLLBACK
 

@@ -25,7 +25,7 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @RequiredArgsConstructor
-class ValueRules {
+public class ValueRules {
 
 	private static final String CIPHER = "{cipher}";
 
@@ -61,7 +61,7 @@ class ValueRules {
 	 * @throws InvalidRequestException if a value is too large, cannot be decrypted, or
 	 * would refer to itself through placeholders after the edits
 	 */
-	void validate(List<Edit> edits) {
+	public void validate(List<Edit> edits) {
 		edits.forEach(validatorFor(edits));
 	}
 

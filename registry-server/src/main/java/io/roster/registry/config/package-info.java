@@ -16,8 +16,7 @@
  * shows these {@code Reports} together with the value.</li>
  * </ol>
  * <p>
- * {@code PropertyHistory} reconstructs earlier values from the records. {@code Undo} and
- * {@code Rollback} turn them into the edits of a new step.
+ * The package {@code history} reads these records as steps, and reverses them.
  */
 @NullMarked
 package io.roster.registry.config;

@@ -1,4 +1,4 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -12,6 +12,10 @@ import java.util.stream.Stream;
 import io.roster.config.ConfigZnodes;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
+import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.PropertyNodes;
+import io.roster.registry.config.PropertyVersion;
 import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
 

@@ -1,9 +1,11 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.Reversal;
 import io.roster.registry.shared.changes.Author;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;

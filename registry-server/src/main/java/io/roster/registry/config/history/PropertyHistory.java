@@ -1,4 +1,4 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.Map;
 import java.util.NavigableMap;
@@ -6,7 +6,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-import io.roster.registry.config.Refusal.Cause;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.PropertyNodes;
+import io.roster.registry.config.PropertyVersion;
+import io.roster.registry.config.history.Refusal.Cause;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,4 +1,4 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -6,8 +6,10 @@ import java.util.List;
 import java.util.function.Predicate;
 
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.config.PropertyHistory.PastValue;
-import io.roster.registry.config.Refusal.Cause;
+import io.roster.registry.config.OldVersions;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.history.PropertyHistory.PastValue;
+import io.roster.registry.config.history.Refusal.Cause;
 import io.roster.registry.shared.problem.Problem;
 
 /**

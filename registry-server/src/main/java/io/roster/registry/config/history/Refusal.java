@@ -1,8 +1,9 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.List;
 
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.config.PropertyKey;
 import io.roster.registry.shared.problem.Problem;
 
 /**

@@ -1,10 +1,12 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.Reversal;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;

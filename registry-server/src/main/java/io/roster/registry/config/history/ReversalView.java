@@ -1,9 +1,12 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.time.Instant;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.config.DiffView;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.StepView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

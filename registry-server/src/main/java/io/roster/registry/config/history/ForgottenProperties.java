@@ -1,4 +1,4 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -7,6 +7,9 @@ import java.util.concurrent.CompletableFuture;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Znodes;
+import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.OldVersions;
+import io.roster.registry.config.PropertyNodes;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 

@@ -1,10 +1,11 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.ArrayList;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
-import io.roster.registry.config.PropertyHistory.PastValue;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.history.PropertyHistory.PastValue;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

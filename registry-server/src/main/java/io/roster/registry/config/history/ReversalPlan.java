@@ -1,9 +1,14 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
+import io.roster.registry.config.DiffView;
+import io.roster.registry.config.Edit;
+import io.roster.registry.config.Precondition;
+import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.PropertyNodes;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -1,10 +1,11 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.time.Instant;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.config.Reversal;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

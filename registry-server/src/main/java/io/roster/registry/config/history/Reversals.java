@@ -1,4 +1,4 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.time.Instant;
 import java.util.concurrent.CompletableFuture;
@@ -7,6 +7,10 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
+import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.ConfigWriter;
+import io.roster.registry.config.Reversal;
+import io.roster.registry.config.ValueRules;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import lombok.RequiredArgsConstructor;

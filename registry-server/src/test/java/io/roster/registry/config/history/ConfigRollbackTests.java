@@ -1,4 +1,4 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
@@ -21,6 +21,7 @@ import io.roster.http.problem.ProblemException;
 import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
+import io.roster.registry.config.ConfigTree;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,4 +1,4 @@
-package io.roster.registry.config;
+package io.roster.registry.config.history;
 
 import java.util.List;
 

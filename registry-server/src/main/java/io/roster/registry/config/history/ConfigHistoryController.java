@@ -1,0 +1,67 @@
+package io.roster.registry.config.history;
+
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+
+import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.FreshReads;
+import io.roster.registry.config.PropertyKey;
+import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
+import io.swagger.v3.oas.annotations.tags.Tag;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.http.ResponseEntity;
+import org.springframework.web.bind.annotation.GetMapping;
+import org.springframework.web.bind.annotation.PathVariable;
+import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
+import org.springframework.web.bind.annotation.RestController;
+
+/**
+ * Controller that lists the steps of an application's configuration.
+ */
+@Tag(name = "Configuration")
+@RestController
+@RequestMapping("/api/v1/config/{application}/history/steps")
+@RequiredArgsConstructor
+class ConfigHistoryController {
+
+	private static final int MAX_STEPS = 1000;
+
+	private final ConfigTree tree;
+
+	private final FreshReads reads;
+
+	@Operation(summary = "List the steps of an application",
+			description = "The latest comes first. With a profile, only the steps that have written it.")
+	@GetMapping
+	CompletableFuture<ResponseEntity<StepsView>> steps(@PathVariable String application,
+			@Parameter(description = "The maximum number of steps, from 1 to 1000.") @RequestParam(
+					defaultValue = "100") int limit) {
+		String valid = PropertyKey.requireValidApplication(application);
+		int maxSteps = InvalidRequestException.checked("limit", limit, MAX_STEPS);
+		return this.reads.respond((isBehind) -> {
+			ApplicationHistory history = new ApplicationHistory(this.tree, valid);
+			List<Step> steps = history.steps();
+			return new StepsView(history.application(), isBehind || this.tree.isStale(), steps.size(),
+					steps.stream().limit(maxSteps).toList());
+		});
+	}
+
+	@Operation(summary = "Show what a step has changed")
+	@ApiResponse(responseCode = "404", description = "The history does not have this step.")
+	@GetMapping("/{version}")
+	CompletableFuture<ResponseEntity<StepDiffView>> stepDiff(@PathVariable String application,
+			@Parameter(description = "The step.", example = "4294967320") @PathVariable String version) {
+		String valid = PropertyKey.requireValidApplication(application);
+		String step = Step.requireValidVersion(version);
+		return this.reads.respond((isBehind) -> {
+			ApplicationHistory history = new ApplicationHistory(this.tree, valid);
+			return StepDiffView.of(history, history.requireStep(step), isBehind || this.tree.isStale());
+		});
+	}
+
+}
