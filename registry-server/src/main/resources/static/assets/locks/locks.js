@@ -237,7 +237,7 @@ export function renderLocks(unsorted) {
   const found = unsorted.toSorted(longestWaitFirst);
   const longest = age(found[0].waitingSince);
   return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('view.locks')}>
-      <table class="unbroken stack">
+      <table class="unbroken stack locks">
         <thead>
           <tr>
             ${COLUMNS.map(renderHeading)}
