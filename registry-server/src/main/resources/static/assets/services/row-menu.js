@@ -13,22 +13,87 @@ const GAP = 4;
  */
 export function renderRowMenu(key, label, items) {
   const id = 'menu-' + encodeURIComponent(key);
-  return html`<button class="row-control" popovertarget=${id} aria-label=${label} title=${label}>
+  return html`<button
+      class="row-control"
+      popovertarget=${id}
+      aria-label=${label}
+      title=${label}
+      @keydown=${onButtonKey}
+    >
       ⋯
     </button>
     <div
       class="row-menu"
       id=${id}
       popover
-      @beforetoggle=${placeAtButton}
-      @click=${{ handleEvent: closeMenu, capture: true }}
+      @beforetoggle=${onBeforeToggle}
+      @keydown=${(event) => moveFocus(event.currentTarget, event)}
+      @click=${{ handleEvent: onItemClick, capture: true }}
     >
       ${items}
     </div>`;
 }
 
+function onButtonKey(event) {
+  const menu = event.currentTarget.nextElementSibling;
+  if (['ArrowDown', 'ArrowUp'].includes(event.key) && !isOpen(menu)) {
+    menu.showPopover();
+  }
+  if (isOpen(menu)) {
+    moveFocus(menu, event);
+  }
+}
+
+const isOpen = (menu) => menu.matches(':popover-open');
+
+/** Handles the arrow keys, Home and End. The browser closes a popover on Escape. */
+function moveFocus(menu, event) {
+  const items = [...menu.querySelectorAll('a, button:enabled')];
+  const current = items.indexOf(document.activeElement);
+  const indexByKey = {
+    ArrowDown: (current + 1) % items.length,
+    ArrowUp: Math.max(current, 0) - 1,
+    Home: 0,
+    End: -1,
+  };
+  if (event.key in indexByKey) {
+    event.preventDefault();
+    items.at(indexByKey[event.key]).focus();
+  }
+}
+
+function onBeforeToggle({ currentTarget: menu, newState }) {
+  if (newState === 'open') {
+    placeAtButton(menu);
+    closeWhenMoved(menu, positionOf(menu.previousElementSibling));
+  }
+}
+
+function positionOf(element) {
+  const { left, top } = element.getBoundingClientRect();
+  return { x: scrollX + left, y: scrollY + top };
+}
+
+/**
+ * Closes the menu before it can seem to belong to another row. No event reports that an element has
+ * moved, so each frame checks it while the menu is open.
+ */
+function closeWhenMoved(menu, origin) {
+  requestAnimationFrame(() => {
+    if (!menu.isConnected) {
+      return;
+    }
+    const { x, y } = positionOf(menu.previousElementSibling);
+    if (Math.hypot(x - origin.x, y - origin.y) > GAP) {
+      closeMenu(menu);
+    } else if (isOpen(menu)) {
+      closeWhenMoved(menu, origin);
+    }
+  });
+}
+
 /** Opens the menu towards the middle of the window, where it has room. */
-function placeAtButton({ currentTarget: menu }) {
+function placeAtButton(menu) {
   const button = menu.previousElementSibling.getBoundingClientRect();
   const opensUpwards = button.top > innerHeight / 2;
   menu.style.top = scrollY + (opensUpwards ? button.top - GAP : button.bottom + GAP) + 'px';
@@ -37,7 +102,11 @@ function placeAtButton({ currentTarget: menu }) {
 }
 
 /** Runs before the item's own handler, so that a dialog returns the focus to the button. */
-function closeMenu({ currentTarget: menu }) {
+function onItemClick({ currentTarget: menu }) {
+  closeMenu(menu);
+}
+
+function closeMenu(menu) {
   menu.hidePopover();
   menu.previousElementSibling.focus({ preventScroll: true });
 }

@@ -10,10 +10,12 @@ import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.BrowserContext;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
+import com.microsoft.playwright.TimeoutError;
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import com.microsoft.playwright.options.ColorScheme;
 import com.microsoft.playwright.options.WaitForSelectorState;
+import org.awaitility.Awaitility;
 
 /**
  * The console in a window of its own, with a storage of its own.
@@ -152,10 +154,19 @@ public final class ConsolePage implements AutoCloseable {
 		part.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(button).setExact(true)).click();
 	}
 
-	/** Opens the menu of a row, and presses one of its buttons. */
+	/**
+	 * Opens the menu of a row, and presses one of its buttons. Opens the menu again if it
+	 * has closed because the row has moved.
+	 */
 	void choose(Locator row, String action) {
-		row.locator("button.row-control").click();
-		press(row, action);
+		Locator item = row.getByRole(AriaRole.BUTTON, new Locator.GetByRoleOptions().setName(action).setExact(true));
+		Awaitility.await().pollInSameThread().atMost(Chromium.BOUND).ignoreException(TimeoutError.class).until(() -> {
+			if (!item.isVisible()) {
+				row.locator("button.row-control").click();
+			}
+			item.click(new Locator.ClickOptions().setTimeout(Chromium.BOUND.dividedBy(3).toMillis()));
+			return true;
+		});
 	}
 
 	/** Presses the button of a dialog, and waits until the dialog has gone. */
