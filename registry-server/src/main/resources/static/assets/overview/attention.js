@@ -22,6 +22,8 @@ import { hostOf } from '../services/search.js';
 import { takenOutBy } from '../shared/author.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
 import { countVoters } from '../shared/members.js';
+import { describeOpenAccess } from './access.js';
+import { describeLimit } from './limits.js';
 import '../shared/ensemble-messages.js';
 
 addMessages({
@@ -78,25 +80,6 @@ addMessages({
     'attention.unreachable': 'The replica {replica} cannot reach {instances} ' +
       '{instances|instance|instances} with a health check, such as {example}, although another ' +
       'replica can. Check the routes, the firewall and the DNS of {replica}.',
-    'attention.limit.total': '{used} of {max} {resource} are in use ({percent}%).',
-    'attention.limit.share': 'The principal {principal} uses {used} of {max} {resource} ' +
-      '({percent}%).',
-    'attention.limit.effect': ' At the limit, further requests fail.',
-    'attention.limit.setting': ' The limit depends on {setting}.',
-    'attention.limit.of.locks': 'locks',
-    'attention.limit.of.lock-names': 'bytes for the names of locks',
-    'attention.limit.of.lock-waiters': 'places for waiters of the lock {subject}',
-    'attention.limit.of.lock-queue': 'places for holders and waiters of the lock {subject}',
-    'attention.limit.of.lock-sequence': 'sequence numbers of the lock {subject}',
-    'attention.limit.of.open-requests': 'streams and waiting calls at one replica of {subject}',
-    'attention.limit.of.registration-names': 'bytes for the names of registrations over HTTP',
-    'attention.limit.of.registration-data': 'bytes for the data of registrations over HTTP',
-    'attention.limit.of.reserve-names': 'bytes for the names of reserve instances',
-    'attention.limit.of.reserve-data': 'bytes for the data of reserve instances',
-    'attention.limit.of.instance-names': 'bytes for the names of local and reserve instances',
-    'attention.limit.of.znode-names': 'bytes for the names of the znodes in {subject}',
-    'attention.limit.of.zookeeper-connections': 'connections to ZooKeeper ({subject})',
-    'attention.open': 'Open access: {detail} {action}',
   },
   zh: {
     'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
@@ -142,24 +125,6 @@ addMessages({
     'attention.source.all': '{url} 的所有服务',
     'attention.unreachable': '副本 {replica} 的健康检查无法连接 {instances} 个实例（如 {example}），' +
       '而其他副本可以连接。请检查 {replica} 的路由、防火墙和 DNS。',
-    'attention.limit.total': '{resource}已达上限的 {percent}%（{used}/{max}）。',
-    'attention.limit.share': '账号 {principal} 占用的{resource}已达其配额的 {percent}%（{used}/{max}）。',
-    'attention.limit.effect': '达到上限后，新的请求将失败。',
-    'attention.limit.setting': '上限取决于 {setting}。',
-    'attention.limit.of.locks': '锁数量',
-    'attention.limit.of.lock-names': '锁名称的总字节数',
-    'attention.limit.of.lock-waiters': '锁 {subject} 的等待者数量',
-    'attention.limit.of.lock-queue': '锁 {subject} 的持有者和等待者数量',
-    'attention.limit.of.lock-sequence': '锁 {subject} 已用的序号数量',
-    'attention.limit.of.open-requests': '事件流和等待中的请求数量（{subject} 的一个副本）',
-    'attention.limit.of.registration-names': 'HTTP 注册实例名称的总字节数',
-    'attention.limit.of.registration-data': 'HTTP 注册实例数据的总字节数',
-    'attention.limit.of.reserve-names': '备用实例名称的总字节数',
-    'attention.limit.of.reserve-data': '备用实例数据的总字节数',
-    'attention.limit.of.instance-names': '本地实例和备用实例名称的总字节数',
-    'attention.limit.of.znode-names': '{subject} 下节点名称的总字节数',
-    'attention.limit.of.zookeeper-connections': '同一地址到 ZooKeeper 的连接数（{subject}）',
-    'attention.open': '访问未受保护：{detail} {action}',
   },
 });
 
@@ -171,8 +136,6 @@ const MAX_SEPARATE_HOLDERS = 3;
 const MAX_SEPARATE_FAILURES = 3;
 /** The number of items that a combined problem names. */
 const MAX_NAMED_ITEMS = 3;
-
-const MANUAL = 'https://github.com/example/roster/blob/main/src/docs/';
 
 /**
  * The kinds of warnings, which follow the findings about the ensemble. What operators have done on
@@ -241,12 +204,10 @@ function summarize(tone, kind, items, listHref, count = items.length) {
   return [{ kind, tone, text, href: listHref }];
 }
 
-/** Returns the fields of a problem whose remedy is on a page of the manual. */
-function remedyAt(page) {
-  return { href: MANUAL + page, inManual: true };
-}
-
-/** Returns all problems, the most urgent first. A problem is {kind, tone, text, href, inManual}. */
+/**
+ * Returns all problems, the most urgent first. A problem is {kind, tone, text}, with the href of a
+ * view or the path of a manualPage. Planned work has no tone.
+ */
 export function findProblems() {
   const found = [
     ...ensembleProblems(),
@@ -283,6 +244,9 @@ function configurationProblems() {
   return summarize('warn', 'refused', items, link('config'), count);
 }
 
+/** No instance is marked for such a failure, so only the tab of the calls shows it. */
+const withCallsTab = (item) => ({ ...item, href: link('services', [item.name], { tab: 'calls' }) });
+
 function callProblems() {
   const { failures, sick, cutOff, failing, missing } = callFindings();
   const listHref = link('services');
@@ -293,7 +257,7 @@ function callProblems() {
     ...summarize('bad', 'failure', failures.slice(MAX_SEPARATE_FAILURES), listHref),
     ...summarize('bad', 'sick', sick, listHref),
     ...summarize('bad', 'cutoff', cutOff, listHref),
-    ...summarize('bad', 'failing', failing, listHref),
+    ...summarize('bad', 'failing', failing.map(withCallsTab), listHref),
     ...summarize('bad', 'missing', missing, listHref),
   ];
 }
@@ -317,22 +281,8 @@ function limitProblems() {
     kind: ['limit', usage.limit ?? usage.text, usage.subject, usage.principal].join(' '),
     tone: 'warn',
     text: describeLimit(usage),
-    ...remedyAt('reference/capacity.md#limits-that-come-suddenly'),
+    manualPage: 'reference/capacity.md#limits-that-come-suddenly',
   }));
-}
-
-function describeLimit(usage) {
-  const key = 'attention.limit.of.' + usage.limit;
-  const resource = t(key, usage);
-  if (resource === key) {
-    // The server has another version than this console.
-    return usage.text;
-  }
-  const percent = Math.floor((usage.used * 100) / Math.max(1, usage.max));
-  const amountKey = usage.principal ? 'attention.limit.share' : 'attention.limit.total';
-  const amount = t(amountKey, { ...usage, resource, percent });
-  const setting = usage.setting ? t('attention.limit.setting', usage) : '';
-  return amount + t('attention.limit.effect') + setting;
 }
 
 function checkProblems() {
@@ -340,7 +290,7 @@ function checkProblems() {
     kind: 'unreachable ' + finding.replica,
     tone: 'warn',
     text: t('attention.unreachable', finding),
-    ...remedyAt('reference/http-api.md#health-checks'),
+    manualPage: 'reference/http-api.md#health-checks',
   }));
 }
 
@@ -351,8 +301,8 @@ function accessProblems() {
   return accessWarnings.map((warning) => ({
     kind: 'open ' + warning.code,
     tone: 'warn',
-    text: t('attention.open', warning),
-    ...remedyAt('how-to/secure.md'),
+    text: describeOpenAccess(warning),
+    manualPage: 'how-to/secure.md',
   }));
 }
 
@@ -497,8 +447,8 @@ function takenOutProblems() {
     }
   }
   return [
-    ...summarize('warn', 'out', instances, link('services')),
-    ...summarize('warn', 'host', hosts, link('hosts')),
+    ...summarize('', 'out', instances, link('services')),
+    ...summarize('', 'host', hosts, link('hosts')),
   ];
 }
 

@@ -10,6 +10,7 @@ import { renderLegend, toneOf, worstTone } from '../shared/activity.js';
 addMessages({
   en: {
     'lanes.title': 'The last hour',
+    'lanes.none': 'No events.',
     'lanes.hour': 'Show the last hour',
     'lanes.zoom': 'Show the ten minutes from {from}',
     'lanes.count': '{at}: {count} events',
@@ -20,11 +21,12 @@ addMessages({
     'lanes.bad': 'lost or failed',
     'lanes.warn': 'changed, or a failure that has ended',
     'lanes.good': 'joined or recovered',
-    'lanes.closed': 'stopped normally',
+    'lanes.closed': 'stopped normally, or drained',
     'lanes.lasts': 'thin line: a long wait for a lock, or a ZooKeeper member that does not answer',
   },
   zh: {
     'lanes.title': '最近一小时',
+    'lanes.none': '没有事件。',
     'lanes.hour': '显示最近一小时',
     'lanes.zoom': '显示从 {from} 开始的十分钟',
     'lanes.count': '{at}：{count} 个事件',
@@ -33,7 +35,7 @@ addMessages({
     'lanes.bad': '掉线或故障',
     'lanes.warn': '变更，或故障已恢复',
     'lanes.good': '上线或恢复',
-    'lanes.closed': '正常停止',
+    'lanes.closed': '正常停止或排空',
     'lanes.lasts': '细线：长时间等锁，或 ZooKeeper 成员无响应',
   },
 });
@@ -97,6 +99,11 @@ function lastingProblems(kind) {
       to: findRecovery(entry)?.since ?? Date.now(),
       title: t('change.' + entry.change),
     }));
+}
+
+function isTrackEmpty(kind, period) {
+  const hasLastingProblem = lastingProblems(kind).some(({ to }) => to > period.from);
+  return !hasLastingProblem && marksByMinute(kind, period).length === 0;
 }
 
 function renderTrack(kind, period) {
@@ -166,6 +173,12 @@ export function renderActivityChart(query) {
   const period = selectedPeriod(query);
   const { from, ...rest } = query;
   const heading = from ? formatRange(period.from, period.to) : t('lanes.title');
+  if (!from && KINDS.every((kind) => isTrackEmpty(kind, period))) {
+    return html`<section class="card one-line" aria-labelledby="lanes">
+      <h2 id="lanes">${heading}</h2>
+      <p class="soft">${t('lanes.none')}</p>
+    </section>`;
+  }
   return html`<section class="card" aria-labelledby="lanes">
     <div class="title">
       <h2 id="lanes">${heading}</h2>

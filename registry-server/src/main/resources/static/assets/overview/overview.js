@@ -3,12 +3,13 @@
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
 import { redraw } from '../store.js';
-import { link, replaceRoute, withParameter } from '../router.js';
+import { link, parseRoute, replaceRoute, withParameter } from '../router.js';
 import * as model from '../model.js';
 import { displayLockName, liveData } from '../model.js';
 import { findProblems, loadWarnings } from './attention.js';
 import { renderActivityChart, selectedPeriod } from './lanes.js';
 import { renderCallGraph } from '../calls/calls.js';
+import { isPlanned } from '../services/planned.js';
 import { renderActivityList, groupActivity, clipToPeriod } from '../shared/activity.js';
 import { membersInState, memberLabel, quorumKey, countVoters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
@@ -25,8 +26,8 @@ addMessages({
     'overview.more': 'Show more',
     'overview.unknown': 'no data yet',
     'overview.services': '{count|service|services}',
-    'overview.instances': '{count|instance|instances}',
-    'overview.up': 'instances up',
+    'overview.up': 'of {all} {all|instance|instances} up',
+    'overview.drained': 'drained',
     'overview.lost': 'with no instance up',
     'overview.nomatch': 'No event matches {q}.',
     'overview.ininstances': 'Search the instances for {q}',
@@ -41,6 +42,15 @@ addMessages({
     'overview.waiting': '{count|waiter|waiters}',
     'overview.locks': '{count|lock|locks} in use',
     'overview.nolocks': 'The lock service does not answer.',
+    'overview.link.services': 'Show services',
+    'overview.link.services.one': 'Show service',
+    'overview.link.hosts': 'Show hosts',
+    'overview.link.hosts.one': 'Show host',
+    'overview.link.locks': 'Show locks',
+    'overview.link.locks.one': 'Show lock',
+    'overview.link.config': 'Show configuration',
+    'overview.link.ensemble': 'Show ensemble',
+    'overview.link.manual': 'Open manual',
   },
   zh: {
     'overview.attention': '需要关注',
@@ -52,8 +62,8 @@ addMessages({
     'overview.more': '显示更多',
     'overview.unknown': '暂无数据',
     'overview.services': '个服务',
-    'overview.instances': '个实例',
-    'overview.up': '个实例可用',
+    'overview.up': '个实例可用，共 {all} 个',
+    'overview.drained': '个已排空',
     'overview.lost': '个服务无可用实例',
     'overview.nomatch': '没有与 {q} 匹配的事件。',
     'overview.ininstances': '在实例中搜索 {q}',
@@ -68,6 +78,12 @@ addMessages({
     'overview.waiting': '个等待者',
     'overview.locks': '把锁在使用',
     'overview.nolocks': '锁服务无响应。',
+    'overview.link.services': '查看服务',
+    'overview.link.hosts': '查看主机',
+    'overview.link.locks': '查看锁',
+    'overview.link.config': '查看配置',
+    'overview.link.ensemble': '查看集群',
+    'overview.link.manual': '打开手册',
   },
 });
 
@@ -77,6 +93,14 @@ const ACCESS_POLL_INTERVAL_MS = 30_000;
 
 let rowLimit = INITIAL_ROWS;
 let timer = null;
+/** The URL of the manual, or empty if the server knows none. */
+let manualUrl = '';
+
+export function onEvent(event, data) {
+  if (event === 'manual') {
+    manualUrl = data.url;
+  }
+}
 
 export function enter() {
   rowLimit = INITIAL_ROWS;
@@ -117,12 +141,13 @@ function renderServiceFigures() {
   if (!liveData.loaded) {
     return html`<p class="soft">${t('overview.unknown')}</p>`;
   }
-  const upTone = up < instances.length ? 'warn' : '';
+  const drained = instances.filter(isPlanned).length;
+  const upTone = up + drained < instances.length ? 'warn' : '';
   return html`<div class="figures">
     ${renderFigure(all.length + lost, t('overview.services', { count: all.length + lost }))}
     ${down > 0 ? renderFigure(down, t('overview.lost'), 'bad') : nothing}
-    ${renderFigure(instances.length, t('overview.instances', { count: instances.length }))}
-    ${renderFigure(up, t('overview.up'), upTone)}
+    ${renderFigure(up, t('overview.up', { all: instances.length }), upTone)}
+    ${drained > 0 ? renderFigure(drained, t('overview.drained'), 'planned') : nothing}
   </div>`;
 }
 
@@ -178,10 +203,24 @@ function renderLockFigures() {
   </div>`;
 }
 
-function renderProblem({ tone, text, href, inManual }) {
-  return html`<li>
-    <a class="note ${tone}" href=${href} target=${inManual ? '_blank' : nothing}>${text}</a>
+function renderProblem(problem) {
+  return html`<li class="finding ${problem.tone}">
+    <span>${problem.text}</span> ${renderProblemLink(problem)}
   </li>`;
+}
+
+function renderProblemLink({ href, manualPage }) {
+  if (href) {
+    const { view: target, parts } = parseRoute(href);
+    const count = parts.length > 0 ? 1 : 0;
+    return html`<a href=${href}>${t('overview.link.' + target, { count })}</a>`;
+  }
+  if (!manualUrl) {
+    return nothing;
+  }
+  return html`<a href="${manualUrl}/${manualPage}" target="_blank" rel="noreferrer"
+    >${t('overview.link.manual')}</a
+  >`;
 }
 
 /** Returns the grouped activity entries that match the period, the kind and the search text. */
@@ -203,6 +242,12 @@ function filterActivity(query, searchText) {
 }
 
 function renderActivity(query) {
+  if (liveData.activity.length === 0 && !query.q) {
+    return html`<section class="card one-line" aria-labelledby="happened">
+      <h2 id="happened">${t('overview.happened')}</h2>
+      ${renderActivityList([])}
+    </section>`;
+  }
   const searchText = (query.q ?? '').toLowerCase();
   const found = filterActivity(query, searchText);
   const onSearchInput = ({ target }) =>
@@ -261,28 +306,32 @@ function renderKindFilter(query, kind) {
 }
 
 export function view({ query }) {
-  const problems = findProblems();
   return html`<h1>${t('view.overview')}</h1>
-    <section class="card" aria-labelledby="attention">
-      <h2 id="attention">${t('overview.attention')}</h2>
-      <ul class="attention" aria-live="polite" aria-relevant="additions removals">
-        ${renderProblems(problems)}
-      </ul>
-    </section>
-    ${renderCallGraph(query)} ${renderActivityChart(query)}
-    <div class="cards">
+    <div class="cards key-figures">
       ${renderCard('services', renderServiceFigures())}
       ${renderCard('ensemble', renderEnsembleFigures())} ${renderCard('locks', renderLockFigures())}
     </div>
+    ${renderProblems(findProblems())} ${renderCallGraph(query)} ${renderActivityChart(query)}
     ${renderActivity(query)}`;
 }
 
 function renderProblems(problems) {
-  if (problems.length > 0) {
-    return repeat(problems, ({ kind, href }) => kind + href, renderProblem);
-  }
+  const isCalm = problems.every(({ tone }) => !tone);
+  return html`<section
+    class="card ${problems.length === 0 ? 'one-line' : ''}"
+    aria-labelledby="attention"
+  >
+    <h2 id="attention">${t('overview.attention')}</h2>
+    <ul class="attention" aria-live="polite" aria-relevant="additions removals">
+      ${isCalm ? renderCalm() : nothing}
+      ${repeat(problems, ({ kind, href }) => kind + href, renderProblem)}
+    </ul>
+  </section>`;
+}
+
+function renderCalm() {
   if (!liveData.loaded) {
     return html`<li class="soft">${t('overview.unknown')}</li>`;
   }
-  return html`<li class="note good">${t('overview.well')}</li>`;
+  return html`<li class="calm">${t('overview.well')}</li>`;
 }

@@ -91,11 +91,12 @@ const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 
 /**
  * Returns the severity of an entry: 'good', 'warn', 'bad' if it needs attention, or '' for a normal
- * stop.
+ * stop or a drain.
  */
 export function toneOf(entry) {
-  const { change, cause } = entry;
-  if (cause === 'CLOSED') {
+  const { change, cause, principal } = entry;
+  const isTakenOut = cause === 'DRAINING' || (cause === 'OUT_OF_SERVICE' && principal);
+  if (cause === 'CLOSED' || isTakenOut) {
     return '';
   }
   if (change.endsWith('AWAY') && findRecovery(entry)) {
@@ -207,10 +208,10 @@ function describeDetails({
 }
 
 function renderGroupRow(entry) {
-  const { change, cause, at } = entry;
+  const { change, cause, principal, at } = entry;
   return html`<li>
     <time datetime=${new Date(at).toISOString()} title=${formatTime(at)}>${formatTime(at)}</time>
-    <span class="pill ${toneOf({ change, cause })}">${t('change.' + change)}</span>
+    <span class="pill ${toneOf({ change, cause, principal })}">${t('change.' + change)}</span>
     <span class="what">${change === 'UPDATED' ? renderHosts(entry) : renderServices(entry)}</span>
   </li>`;
 }

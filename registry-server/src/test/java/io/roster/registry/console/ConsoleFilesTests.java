@@ -32,6 +32,8 @@ class ConsoleFilesTests {
 
 	private static final Pattern IMPORTED = Pattern.compile("(?m)^import [^']*'([^']+)';");
 
+	private static final Pattern FIXED_SITE = Pattern.compile("['\"`](https?://\\w[^'\"`]*)");
+
 	@Test
 	void theImportsHaveNoCycle() {
 		followImports(ROOT.resolve("assets/app.js"), List.of());
@@ -65,6 +67,12 @@ class ConsoleFilesTests {
 	void everyMessageInUseIsDefined() {
 		Set<String> defined = sources().stream().flatMap((source) -> all(DEFINED, source)).collect(Collectors.toSet());
 		assertThat(sources().stream().flatMap((source) -> all(SAID, source))).isNotEmpty().isSubsetOf(defined);
+	}
+
+	/** Only the operator knows where a manual can be reached. */
+	@Test
+	void noScriptLinksToAFixedSite() {
+		assertThat(sources().stream().flatMap((source) -> all(FIXED_SITE, source))).isEmpty();
 	}
 
 	private static void followImports(Path module, List<Path> importers) {

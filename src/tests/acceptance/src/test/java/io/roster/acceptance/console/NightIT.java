@@ -70,7 +70,7 @@ class NightIT {
 			assertThat(
 					lines.filter(containing("billing-1 holds " + Night.WAITED_FOR.size() + " locks that others wait")))
 				.isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(LONG_WAIT));
-			assertThat(lines.first().getByRole(AriaRole.LINK)).hasCSS("text-decoration-line", "underline");
+			assertThat(lines.first().getByRole(AriaRole.LINK)).hasText("Show service");
 			assertThat(lines.filter(containing(Night.FINISHED.get(0)))).hasCount(0);
 			assertThat(lines.last().boundingBox().y).isLessThan(SCREEN);
 			assertThat(console.main().locator(".figure.bad")).containsText("1with no instance up");
@@ -101,7 +101,11 @@ class NightIT {
 	@Test
 	void theOverviewLinksToAFlappingInstance() {
 		try (ConsolePage console = open("overview")) {
-			console.page().getByRole(AriaRole.LINK, named(Night.FLAPPING + " 127.0.0.1:9793 comes and goes")).click();
+			console.main()
+				.locator("ul.attention > li")
+				.filter(containing(Night.FLAPPING + " 127.0.0.1:9793 comes and goes"))
+				.getByRole(AriaRole.LINK)
+				.click();
 			assertThat(console.page()).hasURL(Pattern.compile("services/" + Night.FLAPPING + "/127.0.0.1%3A9793"));
 			assertThat(console.main().locator("h1")).containsText("comes and goes");
 			assertThat(console.main().getByText(Pattern.compile("it left \\d+ times since"))).isVisible();
