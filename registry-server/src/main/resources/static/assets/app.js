@@ -40,7 +40,7 @@ addMessages({
       'can be changed.',
     'view.overview': 'Overview',
     'view.services': 'Services',
-    'view.hosts': 'Host',
+    'view.hosts': 'Hosts',
     'view.locks': 'Locks',
     'view.ensemble': 'Ensemble',
     'view.tree': 'Tree',
@@ -77,7 +77,6 @@ addMessages({
 // - enter(route) is called on each navigation to or within the view.
 // - leave() is called when the user leaves the view or is signed out.
 // - paged is true if each path is a separate page, which opens scrolled to the top.
-// - section names the view that the navigation marks instead, if this view has no entry there.
 // - title(route) returns the subject of the page. The default is the last part of the path.
 const views = { overview, services, hosts, locks, config, ensemble, tree, audit };
 
@@ -88,10 +87,9 @@ let closeStream = null;
 let currentView = null;
 
 function renderNavigation() {
-  const sections = Object.keys(views).filter((view) => !views[view].section);
-  const current = currentView?.section ?? state.route.view;
+  const current = state.route.view;
   return html`<nav aria-label=${t('app.views')}>
-    ${sections.map(
+    ${Object.keys(views).map(
       (view) =>
         html` <a href=${link(view)} aria-current=${current === view ? 'page' : nothing}
           >${t('view.' + view)}</a

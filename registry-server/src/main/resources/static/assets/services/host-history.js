@@ -1,11 +1,13 @@
-// The instances that have left a host, and the status with which they would return.
+// The instances that have left a host, the status with which they would return, and the hosts that
+// all instances have left.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, formatTime, t } from '../i18n.js';
 import { link } from '../router.js';
-import { endpointOf } from '../model.js';
+import { endpointOf, liveData } from '../model.js';
 import { toneOf } from '../shared/activity.js';
 import { renderAuthor } from '../shared/author.js';
+import { normalizeHost } from './search.js';
 
 addMessages({
   en: {
@@ -27,6 +29,43 @@ addMessages({
     'host.left.more': '更早下线的实例未显示。',
   },
 });
+
+const HOUR = 3_600_000;
+
+/**
+ * Returns the hosts whose last instance left within the last hour, as a map from the host to the
+ * activity entry of that departure.
+ * @param listed the server's list of hosts
+ */
+export function vanishedHosts(listed) {
+  const present = new Set(listed.map(({ host }) => normalizeHost(host)));
+  const departures = liveData.activity
+    .filter(({ change, at }) => change === 'LEFT' && Date.now() - at < HOUR)
+    .filter(({ kind, subject }) => kind === 'services' && !isImported(subject[0]));
+  const vanished = new Map();
+  for (const departure of departures) {
+    for (const host of hostsOf(departure)) {
+      if (!present.has(host) && !vanished.has(host)) {
+        vanished.set(host, departure);
+      }
+    }
+  }
+  return vanished;
+}
+
+/** The list has no hosts of other registries, so they cannot vanish from it. */
+function isImported(service) {
+  const instances = [...(liveData.services.get(service)?.values() ?? [])];
+  return instances.length > 0 && instances.every(({ registeredBy }) => registeredBy === 'import');
+}
+
+/** The place of an instance without an address is its id, which has no port. */
+function hostsOf({ places }) {
+  const port = /:\d+$/;
+  return Object.keys(places)
+    .filter((place) => port.test(place))
+    .map((place) => normalizeHost(place.replace(port, '')));
+}
 
 const keyOf = (service, instance) => service + ' ' + endpointOf(instance).toLowerCase();
 
@@ -68,7 +107,7 @@ export function renderDepartures(history, registered) {
   }
   return html`<section class="card" aria-labelledby="departures">
     <h2 id="departures">${t('host.left')}</h2>
-    ${count > 0 ? html`<p class="note warn">${t('host.left.absent', { count })}</p>` : nothing}
+    ${count > 0 ? html`<p class="note">${t('host.left.absent', { count })}</p>` : nothing}
     <div class="scroll" tabindex="0" role="group" aria-labelledby="departures">
       <table class="stack host-table">
         <thead>
@@ -106,7 +145,7 @@ function renderStatusCell(absent) {
     return html`<td class="none" data-label=${t('host.left.status')}>–</td>`;
   }
   return html`<td data-label=${t('host.left.status')}>
-    <span class="pill warn">${t('status.' + absent.status)}</span>
+    <span class="pill">${t('status.' + absent.status)}</span>
     ${absent.statusSetting ? renderAuthor(absent.statusSetting) : nothing}
   </td>`;
 }

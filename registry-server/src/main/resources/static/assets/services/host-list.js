@@ -1,16 +1,21 @@
-// The list of all hosts, which shows who has drained which of them.
+// The list of all hosts, which shows who has drained which of them, and which have just died.
 
 import { html, nothing, repeat } from '../lib.js';
-import { addMessages, t } from '../i18n.js';
+import { addMessages, formatRange, t } from '../i18n.js';
 import { link, replaceRoute, withParameter } from '../router.js';
 import { redraw } from '../store.js';
 import { renderAuthor } from '../shared/author.js';
-import { sortByHost } from './search.js';
+import { vanishedHosts } from './host-history.js';
+import { isPlanned } from './planned.js';
+import { instancesOnHost, rowsOf, sortByHost } from './search.js';
 
 addMessages({
   en: {
     'hosts.search': 'Search by address, operator or reason',
-    'hosts.count': '{count} {count|host|hosts}, {attention} not fully in service',
+    'hosts.count': '{count} {count|host|hosts}',
+    'hosts.count.troubled': ', {count} with problems',
+    'hosts.count.drained': ', {count} drained',
+    'hosts.left': 'left at {range}',
     'hosts.none': 'No host was found.',
     'hosts.absent': '{count} absent',
     'hosts.by': 'Who and why',
@@ -19,10 +24,16 @@ addMessages({
     'hosts.status.DRAINED': 'drained',
     'hosts.status.OUT_OF_SERVICE': 'out of service',
     'hosts.status.DOWN': 'no instance is up',
+    'hosts.status.PARTLY_DOWN': 'some instances are not up',
+    'hosts.status.LOST': 'all instances lost',
+    'hosts.status.STOPPED': 'stopped normally',
   },
   zh: {
     'hosts.search': '按地址、操作员或原因搜索',
-    'hosts.count': '共 {count} 台主机，{attention} 台未完全在线',
+    'hosts.count': '共 {count} 台主机',
+    'hosts.count.troubled': '，{count} 台有问题',
+    'hosts.count.drained': '，{count} 台已排空',
+    'hosts.left': '{range} 下线',
     'hosts.none': '没有找到主机。',
     'hosts.absent': '{count} 个已离线',
     'hosts.by': '操作员和原因',
@@ -31,23 +42,43 @@ addMessages({
     'hosts.status.DRAINED': '已排空',
     'hosts.status.OUT_OF_SERVICE': '已摘除',
     'hosts.status.DOWN': '无可用实例',
+    'hosts.status.PARTLY_DOWN': '部分实例不可用',
+    'hosts.status.LOST': '实例全部掉线',
+    'hosts.status.STOPPED': '正常停止',
   },
 });
 
 const PAGE_SIZE = 200;
-const TONES = { UP: 'good', DOWN: 'bad' };
+const TONES = { LOST: 'bad', DOWN: 'bad', PARTLY_DOWN: 'warn', UP: 'good' };
+const TROUBLED = ['LOST', 'DOWN', 'PARTLY_DOWN'];
+const DRAINED = ['DRAINED', 'OUT_OF_SERVICE', 'PARTLY_DRAINED'];
+const STATUS_ORDER = [...TROUBLED, ...DRAINED, 'UP', 'STOPPED'];
 const COLUMNS = ['instance.address', 'services.instances', 'instance.status', 'hosts.by'];
 
 let rowLimit = PAGE_SIZE;
 
-const isInService = ({ status, up, instances }) => status === 'UP' && up === instances;
+/** Adds the status that the server's list lacks: an instance is not up, and nobody planned that. */
+function toRow(summary) {
+  const { host, status, up, instances } = summary;
+  const isFaulty = (endpoint) => !endpoint.up && !isPlanned(endpoint);
+  const isPartlyDown =
+    (status === 'UP' && up < instances) ||
+    (status === 'PARTLY_DRAINED' && rowsOf(instancesOnHost(host)).some(isFaulty));
+  return isPartlyDown ? { ...summary, status: 'PARTLY_DOWN' } : summary;
+}
 
-/** Renders the hosts from the server's list, beginning with those that are not in service. */
+function toVanishedRow([host, departure]) {
+  const status = departure.cause === 'CLOSED' ? 'STOPPED' : 'LOST';
+  return { host, status, departure, ipAddresses: [], statusSettings: [] };
+}
+
+const byStatus = (a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status);
+
+/** Renders the hosts from the server's list and those that have vanished, the troubled first. */
 export function renderHostList(hosts, query) {
   const text = (query.q ?? '').trim().toLowerCase();
-  const found = sortByHost(hosts.filter((host) => matches(host, text)));
-  const attention = found.filter((host) => !isInService(host));
-  const rows = [...attention, ...found.filter(isInService)];
+  const all = [...hosts.map(toRow), ...[...vanishedHosts(hosts)].map(toVanishedRow)];
+  const rows = sortByHost(all.filter((host) => matches(host, text))).sort(byStatus);
   const onInput = ({ target }) => {
     rowLimit = PAGE_SIZE;
     replaceRoute('hosts', [], withParameter(query, 'q', target.value));
@@ -63,12 +94,22 @@ export function renderHostList(hosts, query) {
         @input=${onInput}
       />
     </label>
-    <p class="soft" role="status">
-      ${t('hosts.count', { count: rows.length, attention: attention.length })}
-    </p>
+    <p class="soft" role="status">${describeCounts(rows)}</p>
     ${rows.length > 0 ? renderTable(rows) : html`<p class="empty">${t('hosts.none')}</p>`}
     ${rows.length > rowLimit ? renderMoreButton() : nothing}
   </div>`;
+}
+
+function describeCounts(rows) {
+  const describe = (key, statuses) => {
+    const count = rows.filter(({ status }) => statuses.includes(status)).length;
+    return count > 0 ? t(key, { count }) : '';
+  };
+  return (
+    t('hosts.count', { count: rows.length }) +
+    describe('hosts.count.troubled', TROUBLED) +
+    describe('hosts.count.drained', DRAINED)
+  );
 }
 
 function matches({ host, ipAddresses, statusSettings }, text) {
@@ -91,7 +132,8 @@ function renderTable(rows) {
   </div>`;
 }
 
-function renderRow({ host, ipAddresses, status, instances, up, absent, statusSettings }) {
+function renderRow(row) {
+  const { host, ipAddresses, status, instances, up, absent, statusSettings, departure } = row;
   return html`<tr>
     <th scope="row">
       <a href=${link('hosts', [host])}><code>${host}</code></a>
@@ -99,16 +141,20 @@ function renderRow({ host, ipAddresses, status, instances, up, absent, statusSet
     </th>
     <td data-label=${t('services.instances')}>
       ${instances > 0 ? t('services.up', { up, all: instances }) : nothing}
+      ${departure ? describeDeparture(departure) : nothing}
       ${absent > 0 ? html`<small>${t('hosts.absent', { count: absent })}</small>` : nothing}
     </td>
     <td data-label=${t('instance.status')}>
-      <span class="pill ${TONES[status] ?? 'warn'}">${t('hosts.status.' + status)}</span>
+      <span class="pill ${TONES[status] ?? ''}">${t('hosts.status.' + status)}</span>
     </td>
     <td class=${statusSettings.length > 0 ? '' : 'none'} data-label=${t('hosts.by')}>
       ${statusSettings.map(renderAuthor)}
     </td>
   </tr>`;
 }
+
+/** An activity entry combines the departures of some minutes, so only their period is known. */
+const describeDeparture = ({ since, at }) => t('hosts.left', { range: formatRange(since, at) });
 
 function renderMoreButton() {
   const showMore = () => {

@@ -39,8 +39,6 @@ addMessages({
 
 export const paged = true;
 
-export const section = 'services';
-
 /** The events of the stream after which the server may have another answer. */
 const RELOAD_EVENTS = ['services', 'instance', 'activity', 'changes'];
 const RELOAD_DELAY_MS = 1_000;
@@ -96,8 +94,7 @@ export function view({ parts: [host], query }) {
 
 function renderListPage(query) {
   const reading = html`<p class="empty reading">${t('host.reading')}</p>`;
-  return html`<p><a href=${link('services')}>← ${t('services.back')}</a></p>
-    <h1>${t('host.all')}</h1>
+  return html`<h1>${t('host.all')}</h1>
     ${renderError()} ${page?.answer ? renderHostList(page.answer.hosts, query) : reading}`;
 }
 

@@ -226,7 +226,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			kill("lock-service", 0);
 			assertThat(console.text("The lock service does not answer.")).isVisible();
 			console.page().getByRole(AriaRole.LINK, named("Overview")).click();
-			assertThat(console.page().getByRole(AriaRole.LINK, named("The lock service does not answer"))).isVisible();
+			assertThat(console.main().locator("ul.attention")).containsText("The lock service does not answer");
 			console.page().goBack();
 			RunningApplication again = RunningApplication.launch("lock-service",
 					demo.uri("lock-service", 0, "/").getPort(), folder,
@@ -436,7 +436,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			console.go("overview");
 			console.signIn(KEY);
 			Locator header = console.page().locator("header");
-			assertThat(header.locator("nav a")).hasCount(7);
+			assertThat(header.locator("nav a")).hasCount(8);
 			for (Locator link : header.locator("nav a").all()) {
 				console.button("Menu").click();
 				assertThat(console.width()).isLessThanOrEqualTo(PHONE);

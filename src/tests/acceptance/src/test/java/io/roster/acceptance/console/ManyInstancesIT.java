@@ -80,7 +80,7 @@ class ManyInstancesIT {
 			assertThat(console.page()).hasURL(server.uri("/#/hosts/127.1.1.3").toString());
 			assertThat(console.main().locator("tr[data-instance] th"))
 				.hasText(new String[] { "orders", "orders@anna", "stock" });
-			assertThat(console.page().locator("header nav [aria-current]")).hasText("Services");
+			assertThat(console.page().locator("header nav [aria-current]")).hasText("Hosts");
 		}
 	}
 
@@ -160,6 +160,8 @@ class ManyInstancesIT {
 				.filter(new Locator.FilterOptions().setHasText("new kernel"));
 			assertThat(finding).containsText(host);
 			assertThat(finding).not().containsText("north");
+			assertThat(finding).hasClass("finding");
+			assertThat(console.main().locator(".figure.planned")).containsText("drained");
 			assertThat(finding.getByRole(AriaRole.LINK)).hasCount(1);
 		}
 		finally {
@@ -270,7 +272,7 @@ class ManyInstancesIT {
 		}
 		drain(host, "new firmware");
 		try (ConsolePage console = open("services")) {
-			console.main().getByText("Hosts →").click();
+			console.page().locator("header nav").getByText("Hosts").click();
 			assertThat(console.row(host)).containsText("0 of 4 up");
 			assertThat(console.row(host)).containsText("new firmware");
 			assertThat(console.findings()).isEmpty();
