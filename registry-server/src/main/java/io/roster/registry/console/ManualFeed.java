@@ -1,6 +1,6 @@
 package io.roster.registry.console;
 
-import java.util.Map;
+import java.util.Collections;
 import java.util.function.Consumer;
 
 import io.roster.coordination.Subscription;
@@ -24,7 +24,7 @@ class ManualFeed implements ConsoleFeed {
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		events.accept(new StreamEvent("manual", null, () -> Map.of("url", this.properties.manual())));
+		events.accept(new StreamEvent("manual", null, () -> Collections.singletonMap("url", this.properties.manual())));
 		return () -> {
 		};
 	}

@@ -1,7 +1,8 @@
 package io.roster.registry.console;
 
+import org.jspecify.annotations.Nullable;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
-import org.springframework.boot.context.properties.bind.DefaultValue;
 import org.springframework.util.Assert;
 
 /**
@@ -11,10 +12,10 @@ import org.springframework.util.Assert;
  * of a page, such as how-to/secure.md. If empty, it has no links to the manual
  */
 @ConfigurationProperties("roster.console")
-record ManualProperties(@DefaultValue("") String manual) {
+record ManualProperties(@Nullable String manual) {
 
 	ManualProperties {
-		manual = manual.strip().replaceAll("/+$", "");
+		manual = (manual != null) ? manual.strip().replaceAll("/+$", "") : "";
 		// The message omits the value, which may contain a password.
 		Assert.isTrue(manual.isEmpty() || manual.matches("https?://[^/?#@\\s]+(/[^?#\\s]*)?"),
 				"roster.console.manual must be empty, or an http or https URL without credentials, query "

@@ -10,7 +10,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 class ManualPropertiesTests {
 
 	@ParameterizedTest
-	@CsvSource({ "'',''", "http://docs:8080,http://docs:8080", "' https://docs/a/b/ ',https://docs/a/b" })
+	@CsvSource({ ",''", "'',''", "http://docs:8080,http://docs:8080", "' https://docs/a/b/ ',https://docs/a/b" })
 	void acceptsTheAddressOfAFolder(String configured, String expected) {
 		assertThat(new ManualProperties(configured).manual()).isEqualTo(expected);
 	}
