@@ -1,5 +1,6 @@
 package io.roster.command.terminal;
 
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.InputStream;
@@ -38,7 +39,7 @@ public final class Terminal {
 
 	/**
 	 * Whether standard output is a terminal. Set by the start script, because Java cannot
-	 * detect this.
+	 * detect this for the output alone.
 	 */
 	public final boolean isTerminal = Boolean.getBoolean("roster.terminal");
 
@@ -175,7 +176,30 @@ public final class Terminal {
 	 * from a terminal may pass its own input on.
 	 */
 	public boolean isInteractive() {
-		return this.isTerminal && !this.isJson && !Boolean.getBoolean("roster.input-redirected");
+		if (this.isJson) {
+			return false;
+		}
+		boolean hasStartScript = System.getProperty("roster.terminal") != null;
+		if (hasStartScript) {
+			return this.isTerminal && !Boolean.getBoolean("roster.input-redirected");
+		}
+		return areInputAndOutputTerminals();
+	}
+
+	/** Java 22 to 24 also have a console if the streams are redirected. */
+	@SuppressWarnings("SystemConsoleNull")
+	private static boolean areInputAndOutputTerminals() {
+		Console console = System.console();
+		if (console == null) {
+			return false;
+		}
+		try {
+			return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
+		}
+		catch (ReflectiveOperationException ex) {
+			// Before Java 22, the method is missing, and only a terminal has a console.
+			return true;
+		}
 	}
 
 	public String green(String text) {
