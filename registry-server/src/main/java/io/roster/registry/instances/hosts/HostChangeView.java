@@ -59,7 +59,10 @@ record HostChangeView(@Schema(description = "The address", example = "10.20.1.3"
 
 	enum Outcome {
 
-		/** The instance has received the wanted status. */
+		/**
+		 * The operator's status was set or removed. After a removal, the instance has its
+		 * own status, or that of its health check.
+		 */
 		CHANGED,
 
 		/** The instance was left alone, because of the status that it had. */

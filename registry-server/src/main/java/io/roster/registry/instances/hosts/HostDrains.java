@@ -152,16 +152,8 @@ class HostDrains {
 						: Line.failed(instance, describe(failure)));
 		}
 		return this.edits.setStatus(instance, change.status(), change.author(), change.id())
-			.handle((edited, failure) -> {
-				if (failure != null) {
-					return Line.failed(instance, describe(failure));
-				}
-				if (edited.status() != change.status()) {
-					return Line.failed(edited,
-							"Its own status or its health check keeps it from being " + change.status() + ".");
-				}
-				return Line.changed(instance, edited);
-			});
+			.handle((edited, failure) -> (failure == null) ? Line.changed(instance, edited)
+					: Line.failed(instance, describe(failure)));
 	}
 
 	private static String describe(Throwable failure) {

@@ -116,6 +116,22 @@ record HostReport(JsonObject json) {
 			.toList();
 	}
 
+	/**
+	 * Returns the instances that an undrain has changed, and that their own status or
+	 * their health check still keeps from being {@code UP}.
+	 */
+	List<String> notUpYet() {
+		if (isDryRun()) {
+			return List.of();
+		}
+		return entries("instances").stream()
+			.filter((entry) -> "CHANGED".equals(entry.getString("outcome")))
+			.map((entry) -> entry.getObject("instance"))
+			.filter((instance) -> !"UP".equals(instance.getString("status")))
+			.map((instance) -> instance.getString("name") + " " + Instances.address(instance))
+			.toList();
+	}
+
 	private String summary() {
 		String change = "%d of %s on %s to %s.".formatted(withOutcome("CHANGED").size(),
 				Terminal.formatCount(entries().size(), "instance"), this.json.getString("host"),

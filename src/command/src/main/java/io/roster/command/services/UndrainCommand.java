@@ -37,6 +37,11 @@ public final class UndrainCommand extends StatusChangeCommand {
 		JsonObject body = createHostRequest(this.includesOutOfService);
 		HostReport report = new HostReport(host.change(createApi(), "undrain", body).requireSuccess());
 		report.print(terminal());
+		List<String> waiting = report.notUpYet();
+		if (!waiting.isEmpty()) {
+			terminal().print(Terminal.escape(
+					"Not up until their own status or their health check allows it: " + String.join(", ", waiting)));
+		}
 		int left = report.countLeftOutOfService();
 		if (left > 0 && !this.includesOutOfService) {
 			terminal().print("To bring back the %s with the status OUT_OF_SERVICE, add --out-of-service."

@@ -128,6 +128,15 @@ class HostCommandsTests {
 	}
 
 	@Test
+	void undrainSucceedsAndNamesTheInstancesThatWaitForTheirHealthCheck() {
+		answerAll(200,
+				result("UP", false, "", entry("cart", "CHANGED", "UP"), entry("maps", "CHANGED", "OUT_OF_SERVICE")));
+		Run run = this.server.run("undrain", "--host", "vm");
+		assertThat(run.code()).isZero();
+		assertThat(run.lines()).endsWith("Not up until their own status or their health check allows it: maps vm:80");
+	}
+
+	@Test
 	void undrainMentionsInstancesThatStayOutOfService() {
 		answerAll(200, result("UP", false, "", entry("maps", "UNCHANGED", "OUT_OF_SERVICE")));
 		assertThat(this.server.run("undrain", "--host", "vm").lines()).endsWith("Set 0 of 1 instance on vm to UP.",
