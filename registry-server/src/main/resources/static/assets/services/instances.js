@@ -7,12 +7,14 @@ import { hasRole } from '../session.js';
 import { isNew } from '../model.js';
 import { renderCallerReports } from '../calls/reports.js';
 import { takenOutBy } from '../shared/author.js';
+import { isPlanned } from './planned.js';
+import { loadReasons, renderReasons } from './reasons.js';
 import { renderRowMenu } from './row-menu.js';
 import { hostOf, metadataOf, wordsOf } from './search.js';
 import { renderStatusButtons } from './status-buttons.js';
 import '../shared/service-messages.js';
 
-const STATE_TONES = { UP: 'good', DRAINING: 'warn', SUSPECT: 'warn', LEFT: '' };
+const STATE_TONES = { UP: 'good', SUSPECT: 'warn', LEFT: '' };
 
 /** Display names of the clients, which are the same in every language. */
 const CLIENTS = { zookeeper: 'ZooKeeper', rest: 'HTTP', eureka: 'Eureka', consul: 'Consul' };
@@ -31,6 +33,8 @@ const MAX_SHORT_ROWS = 5;
  */
 export function renderInstanceTable(rows, options) {
   const columns = chooseColumns(rows, options);
+  const shown = rows.slice(0, options.limit);
+  loadReasons(shown);
   const renderHeading = ({ name, heading }) =>
     html`<th scope="col" class=${name}>${t(heading)}</th>`;
   return html`<div class="scroll" tabindex="0" role="group" aria-labelledby="instances">
@@ -42,7 +46,7 @@ export function renderInstanceTable(rows, options) {
       </thead>
       <tbody aria-live=${options.searchText ? 'off' : 'polite'} aria-relevant="additions removals">
         ${repeat(
-          rows.slice(0, options.limit),
+          shown,
           ({ key }) => key,
           (row) => renderRow(row, columns, options.details),
         )}
@@ -149,13 +153,13 @@ function renderPort({ service, place, instance }) {
 
 /** Renders the status of an endpoint as a pill. */
 export function renderStatusPill(endpoint) {
-  const defaultTone = takenOutBy(endpoint) ? 'warn' : 'bad';
+  const defaultTone = isPlanned(endpoint) ? '' : 'bad';
   const tone = STATE_TONES[endpoint.state] ?? defaultTone;
   return html`<span class="pill ${tone}">${t('status.' + endpoint.state)}</span>`;
 }
 
 function renderStatus(row) {
-  return html`${renderStatusPill(row)}${renderStatusAuthor(takenOutBy(row))}
+  return html`${renderStatusPill(row)}${renderStatusAuthor(takenOutBy(row))}${renderReasons(row)}
   ${renderCallerReports(row.service, row)}`;
 }
 

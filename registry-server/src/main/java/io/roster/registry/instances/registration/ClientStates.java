@@ -196,6 +196,22 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
+	 * Returns the client data in the record of an instance, or {@code null} if the mirror
+	 * has none.
+	 */
+	@Nullable ClientData clientData(Instance instance) {
+		String id = instance.registrationId();
+		if (id == null || !this.versions.containsKey(id)) {
+			return null;
+		}
+		return this.records.snapshot()
+			.node(RegistrationRecord.path(id))
+			.map((node) -> RegistrationRecord.read(node.data()))
+			.map(RegistrationRecord::client)
+			.orElse(null);
+	}
+
+	/**
 	 * Returns whether the mirror has the record of the given instance. A record that is
 	 * newer than the instance does not count, because the client may have registered
 	 * again under the same id.

@@ -84,6 +84,14 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	}
 
 	/**
+	 * Returns whether the check fails because of a result, and not because it has none
+	 * yet.
+	 */
+	boolean hasFailed() {
+		return fails() && this.reports > 0;
+	}
+
+	/**
 	 * The result of a check.
 	 */
 	public enum State {

@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 @Slf4j
 final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 
-	private static final String TIMEOUT_OUTPUT = "TTL expired";
+	static final String TIMEOUT_OUTPUT = "TTL expired";
 
 	private static final Duration TICK = Duration.ofMillis(250);
 

@@ -2,6 +2,7 @@ package io.roster.registry.instances.registration;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -274,17 +275,21 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 	 * remain, which apply again when the client returns
 	 * @param overrideText the name of the override in the client's protocol, or
 	 * {@code null} for the default name
+	 * @param failedAt when each failing check began to fail, in epoch milliseconds by
+	 * check id. A replica of 0.1.0-preview.10 or older drops all times when it changes
+	 * the record, so a time can be missing, but never belongs to an earlier failure
 	 */
 	record ClientData(InstanceStatus status, @Nullable InstanceStatus override, Map<String, String> metadata,
 			JsonNode fields, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HealthCheck> checks,
 			@JsonInclude(value = JsonInclude.Include.NON_EMPTY,
 					content = JsonInclude.Include.ALWAYS) Map<String, @Nullable String> edits,
 			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean away,
-			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String overrideText) {
+			@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String overrideText,
+			@JsonInclude(JsonInclude.Include.NON_EMPTY) Map<String, Long> failedAt) {
 
 		/**
-		 * Requires the status, the metadata and the fields, and replaces missing checks
-		 * and edits with empty collections.
+		 * Requires the status, the metadata and the fields, and replaces missing checks,
+		 * edits and times with empty collections.
 		 */
 		ClientData {
 			Objects.requireNonNull(status);
@@ -293,6 +298,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 			// Empty collections are omitted from the JSON, and are read as null.
 			checks = (checks != null) ? List.copyOf(checks) : List.of();
 			edits = (edits != null) ? edits : Map.of();
+			failedAt = (failedAt != null) ? failedAt : Map.of();
 		}
 
 		/**
@@ -301,7 +307,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 */
 		static ClientData of(ClientRegistration requested) {
 			return new ClientData(requested.data().status(), null, requested.data().metadata(), requested.fields(),
-					requested.checks(), Map.of(), null, null);
+					requested.checks(), Map.of(), null, null, Map.of());
 		}
 
 		/**
@@ -311,7 +317,7 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 		 */
 		private static ClientData ofStatus(@Nullable InstanceData published) {
 			ClientData none = new ClientData(InstanceStatus.UP, null, Map.of(), JSON.createObjectNode(), List.of(),
-					Map.of(), null, null);
+					Map.of(), null, null, Map.of());
 			if (published == null || published.status() == InstanceStatus.UP) {
 				return none;
 			}
@@ -404,7 +410,33 @@ record RegistrationRecord(long ttlMs, @Nullable String principal,
 
 		private ClientData copy(@Nullable InstanceStatus override, @Nullable String overrideText,
 				List<HealthCheck> checks, Map<String, @Nullable String> edits, @Nullable Boolean away) {
-			return new ClientData(this.status, override, this.metadata, this.fields, checks, edits, away, overrideText);
+			return new ClientData(this.status, override, this.metadata, this.fields, checks, edits, away, overrideText,
+					checks.isEmpty() ? Map.of() : this.failedAt);
+		}
+
+		/**
+		 * Returns a copy with the times of the failures. A check that has already failed
+		 * in the earlier data keeps its time.
+		 */
+		ClientData withFailureTimes(ClientData before, Instant now) {
+			Map<String, Long> times = new TreeMap<>();
+			for (HealthCheck check : this.checks) {
+				if (!check.hasFailed()) {
+					continue;
+				}
+				if (!before.hasFailed(check.id())) {
+					times.put(check.id(), now.toEpochMilli());
+				}
+				else if (before.failedAt.containsKey(check.id())) {
+					times.put(check.id(), before.failedAt.get(check.id()));
+				}
+			}
+			return new ClientData(this.status, this.override, this.metadata, this.fields, this.checks, this.edits,
+					this.away, this.overrideText, times);
+		}
+
+		private boolean hasFailed(String checkId) {
+			return this.checks.stream().anyMatch((check) -> check.id().equals(checkId) && check.hasFailed());
 		}
 
 		/** A {@code null} value marks a removed entry. */

@@ -267,7 +267,7 @@ record StoredRegistration(RegistrationLayout layout, @Nullable Node instanceNode
 
 	private RegistrationPlan planUpdate(Instance current, ClientData before, ClientRegistration requested,
 			RegistrationOwner owner, Instant now) {
-		ClientData after = before.afterRegistration(requested, current.data());
+		ClientData after = before.afterRegistration(requested, current.data()).withFailureTimes(before, now);
 		Node newInstance = instanceWith(current, after.toInstanceData(requested.data()), now);
 		RegistrationRecord newRecord = Objects.requireNonNull(this.record).with(requested.ttl(), owner, after);
 		StoredRegistration result = with(newInstance, newRecord, this.orphans);

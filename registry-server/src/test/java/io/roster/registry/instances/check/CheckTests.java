@@ -6,6 +6,7 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -124,6 +125,42 @@ class CheckTests {
 		finally {
 			server.stop(0);
 		}
+	}
+
+	@Test
+	void aFailedCheckHasItsResultAndItsTimeAlsoAfterAnUndrainOfItsHost() throws Exception {
+		AtomicInteger status = new AtomicInteger(503);
+		HttpServer server = server("/health", status);
+		try {
+			register("ch-why", server.getAddress().getPort(), "\"check\":{\"http\":\"/health\",\"interval\":\"1s\"}");
+			JsonNode first = awaitFailure("ch-why", "status 503");
+			String id = first.get("instance").asString();
+			assertThat(api.json("/api/v1/services/ch-why").at("/instances/0/metadata")).isEmpty();
+			patch("ch-why", id, "DRAINING");
+			JsonNode line = ApiClient.json(api.send("POST", "/api/v1/hosts/127.0.0.1/undrain", "{}"))
+				.at("/instances/0");
+			assertThat(line.get("outcome").asString()).isEqualTo("CHANGED");
+			assertThat(line.at("/instance/status").asString()).isEqualTo("OUT_OF_SERVICE");
+			assertThat(awaitFailure("ch-why", "status 503")).isEqualTo(first);
+			status.set(200);
+			await().atMost(BOUND).until(() -> status("ch-why").equals("UP"));
+			assertThat(reasons("ch-why")).isEmpty();
+			server.stop(0);
+			JsonNode second = await().atMost(BOUND).until(() -> reasons("ch-why").path(0), (each) -> each.has("check"));
+			assertThat(Instant.parse(second.get("since").asString())).isAfter(first.get("since").asString());
+		}
+		finally {
+			server.stop(0);
+		}
+	}
+
+	private JsonNode awaitFailure(String service, String detail) {
+		return await().atMost(BOUND)
+			.until(() -> reasons(service).path(0), (reason) -> reason.path("detail").asString("").equals(detail));
+	}
+
+	private JsonNode reasons(String service) throws Exception {
+		return api.json("/api/v1/status-reasons?service=" + service).get("reasons");
 	}
 
 	private String patch(String service, String id, String status) throws Exception {

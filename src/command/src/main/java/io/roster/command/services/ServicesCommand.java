@@ -82,13 +82,16 @@ public final class ServicesCommand extends Subcommand implements Callable<Intege
 		if (this.watch) {
 			throw usageError("--watch does not work with --host");
 		}
-		JsonObject list = host.read(createApi()).requireSuccess();
+		Api api = createApi();
+		JsonObject list = host.read(api).requireSuccess();
 		List<JsonObject> instances = Api.entries(list, "instances");
 		MetadataColumns metadata = MetadataColumns.of(instances);
 		List<List<String>> rows = new ArrayList<>();
-		rows.add(join(List.of("SERVICE"), INSTANCE_HEADINGS, metadata.headings()));
+		ReasonColumn why = ReasonColumn.read(api, null, instances);
+		rows.add(join(List.of("SERVICE"), INSTANCE_HEADINGS, metadata.headings(), why.heading()));
 		for (JsonObject instance : instances) {
-			rows.add(join(List.of(instance.getString("name")), instanceCells(instance), metadata.cells(instance)));
+			rows.add(join(List.of(instance.getString("name")), instanceCells(instance), metadata.cells(instance),
+					why.cell(instance)));
 		}
 		terminal().printJson(list);
 		terminal().printTable(rows);
@@ -100,8 +103,8 @@ public final class ServicesCommand extends Subcommand implements Callable<Intege
 				Terminal.formatTime(instance.getString("registeredAt")), instance.getString("id"));
 	}
 
-	private static List<String> join(List<String> left, List<String> middle, List<String> right) {
-		return Stream.of(left, middle, right).flatMap(List::stream).toList();
+	private static List<String> join(List<String> left, List<String> middle, List<String> right, String last) {
+		return Stream.of(left, middle, right, List.of(last)).flatMap(List::stream).toList();
 	}
 
 	private Listing readListing(Api api, String query) {
@@ -137,11 +140,13 @@ public final class ServicesCommand extends Subcommand implements Callable<Intege
 		String callersHeading = isCalled ? "CALLERS" : "";
 		List<JsonObject> instances = AddressOrder.sorted(ValueUsage.objects(list, "instances"));
 		MetadataColumns metadata = MetadataColumns.of(instances);
-		rows.add(join(INSTANCE_HEADINGS, metadata.headings(), List.of(callersHeading)));
+		ReasonColumn why = ReasonColumn.read(api, service, instances);
+		list.put("reasons", why.reasons());
+		rows.add(join(INSTANCE_HEADINGS, metadata.headings(), List.of(callersHeading), why.heading()));
 		for (JsonObject instance : instances) {
 			String address = Instances.address(instance);
 			String ejection = isCalled ? calls.describeEjection(service, address) : "";
-			rows.add(join(instanceCells(instance), metadata.cells(instance), List.of(ejection)));
+			rows.add(join(instanceCells(instance), metadata.cells(instance), List.of(ejection), why.cell(instance)));
 		}
 		List<String> notes = new ArrayList<>(List.of(""));
 		calls.failingServices().forEach((problem) -> notes.addAll(problem.lines()));

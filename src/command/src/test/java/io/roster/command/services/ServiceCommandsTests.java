@@ -5,6 +5,7 @@ import java.util.Map;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.StubServer;
+import io.roster.command.terminal.Terminal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
@@ -47,6 +48,33 @@ class ServiceCommandsTests {
 				"ADDRESS       STATUS           SINCE  ID", "10.0.0.1:80   UP                      a",
 				"10.0.0.1:81   SUSPECT                 b", "[fd00::1]:80  DRAINING by ann         c", "",
 				"Called by: unknown (the server has an older version)");
+	}
+
+	@Test
+	void anInstanceThatIsNotUpSaysWhy() throws Exception {
+		String time = "2020-01-15T04:00:00Z";
+		this.server.answer("GET /services/maps", """
+				{'instances':[{'id':'a','address':'a','status':'DRAINING',
+				'statusSetting':{'by':'ann','reason':'new disk','at':'TIME'}},
+				{'id':'b','address':'b','status':'OUT_OF_SERVICE'},{'id':'c','address':'c','status':'OUT_OF_SERVICE'},
+				{'id':'d','address':'d','status':'UP'}]}""".replace("'id'", "'name':'maps','id'")
+			.replace("TIME", time));
+		this.server.answer("GET /status-reasons?service=maps",
+				"""
+						{'reasons':[{'instance':'a','status':'DRAINING','cause':'CHECK_FAILED','detail':'connection refused'},
+						{'instance':'b','status':'OUT_OF_SERVICE','cause':'CHECK_FAILED','detail':'status 503','since':'TIME'},
+						{'instance':'c','status':'OUT_OF_SERVICE','cause':'OWN_STATUS','detail':'DOWN'},
+						{'instance':'d','status':'OUT_OF_SERVICE','cause':'CHECK_PENDING'}]}"""
+					.replace("'instance'", "'service':'maps','instance'")
+					.replace("TIME", time));
+		List<String> lines = this.server.run("services", "maps").lines();
+		String shown = Terminal.formatTime(time);
+		assertThat(lines.get(0)).endsWith("WHY");
+		assertThat(lines.get(1)).endsWith("new disk (" + shown + "); health check failed: connection refused");
+		assertThat(lines.get(2)).endsWith("health check failed: status 503 (" + shown + ")");
+		assertThat(lines.get(3)).endsWith("the instance reports DOWN itself");
+		assertThat(lines.get(4)).endsWith(" d");
+		assertThat(this.server.run("services", "maps", "--json").json().getArray("reasons")).hasSize(4);
 	}
 
 	@Test
