@@ -3,6 +3,7 @@ package io.roster.registry.config;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Znodes;
+import io.roster.registry.shared.changes.Reversal;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;

@@ -28,6 +28,7 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.neighbours.OtherProducts;
 import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.shared.ZnodeRoots;
+import io.roster.registry.shared.changes.Reversal;
 import io.roster.registry.shared.problem.Problem;
 import jakarta.annotation.PreDestroy;
 import lombok.extern.slf4j.Slf4j;

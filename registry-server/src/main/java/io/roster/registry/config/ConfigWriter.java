@@ -8,13 +8,14 @@ import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.thread.Tasks;
-import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.Reversal;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.data.Stat;
@@ -56,16 +57,17 @@ public class ConfigWriter {
 	 * not exist, or the edits are too large
 	 */
 	CompletableFuture<StepView> write(List<Edit> edits, Author author) {
-		return write(edits, author, null);
+		return write(edits, author, null, StepGuard.NONE);
 	}
 
 	/**
 	 * Applies the edits like {@link #write(List, Author)}, and marks the step as an undo
-	 * or a rollback.
+	 * or a rollback. Also fails if the guard no longer holds.
 	 */
-	public CompletableFuture<StepView> write(List<Edit> edits, Author author, @Nullable Reversal reversal) {
+	public CompletableFuture<StepView> write(List<Edit> edits, Author author, @Nullable Reversal reversal,
+			StepGuard guard) {
 		Znodes znodes = Znodes.of(this.coordination);
-		CompletableFuture<StepView> committed = commit(znodes, edits, author, reversal, MAX_ATTEMPTS)
+		CompletableFuture<StepView> committed = commit(znodes, edits, author, reversal, guard, MAX_ATTEMPTS)
 			.thenCompose((reply) -> readCommittedVersion(znodes, reply));
 		CompletableFuture<StepView> finished = Tasks.withTimeout(committed)
 			.thenCompose((step) -> trimHistoryAndCatchUp(znodes, edits).handle((done, failure) -> step));
@@ -91,19 +93,20 @@ public class ConfigWriter {
 	 * {@link #write} would reject them.
 	 */
 	public void validate(List<Edit> edits, Author author) {
-		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, null, edits).operations();
+		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, null, StepGuard.NONE, edits)
+			.operations();
 	}
 
 	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, @Nullable Reversal reversal,
-			int attemptsLeft) {
+			StepGuard guard, int attemptsLeft) {
 		return this.tree.catchUp()
 			.thenComposeAsync(
-					(done) -> new Transaction(this.tree, this.changes, znodes, author, reversal, edits).commit(),
+					(done) -> new Transaction(this.tree, this.changes, znodes, author, reversal, guard, edits).commit(),
 					this.threads::execute)
 			.thenCompose((reply) -> {
 				if (attemptsLeft > 1 && CONFLICT_OUTCOMES.contains(reply.outcome())) {
 					log.debug("Retrying after a concurrent change of the configuration", reply.failure());
-					return commit(znodes, edits, author, reversal, attemptsLeft - 1);
+					return commit(znodes, edits, author, reversal, guard, attemptsLeft - 1);
 				}
 				return CompletableFuture.completedFuture(reply.requireSuccess());
 			});

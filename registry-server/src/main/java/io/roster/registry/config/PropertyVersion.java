@@ -3,6 +3,7 @@ package io.roster.registry.config;
 import java.time.Instant;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.shared.changes.Reversal;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

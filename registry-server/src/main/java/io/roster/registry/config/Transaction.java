@@ -17,6 +17,7 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
+import io.roster.registry.shared.changes.Reversal;
 import io.roster.registry.shared.problem.Problem;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.CreateMode;
@@ -50,6 +51,8 @@ final class Transaction {
 
 	private final Author author;
 
+	private final @Nullable Reversal reversal;
+
 	private final @Nullable String recordedReason;
 
 	private final OwnValues snapshot;
@@ -63,6 +66,8 @@ final class Transaction {
 
 	private final Map<String, ZnodeGrant> parents = new HashMap<>();
 
+	private final List<Op> guards = new ArrayList<>();
+
 	private final List<Op> records = new ArrayList<>();
 
 	/**
@@ -70,15 +75,20 @@ final class Transaction {
 	 * exception if a precondition is not met, or if a property to delete does not exist.
 	 */
 	Transaction(ConfigTree tree, ChangeLog changes, Znodes znodes, Author author, @Nullable Reversal reversal,
-			List<Edit> edits) {
+			StepGuard guard, List<Edit> edits) {
 		this.tree = tree;
 		this.changes = changes;
 		this.znodes = znodes;
 		this.author = author;
+		this.reversal = reversal;
 		this.recordedReason = (reversal != null) ? reversal.mark(author.reason()) : author.reason();
 		this.snapshot = tree.requireLoadedValues();
 		this.values = new ValueOperations(this.snapshot, znodes);
 		edits.forEach(this::add);
+		this.guards.addAll(guard.toChecks(tree.records()));
+		for (String context : edits.stream().map((edit) -> edit.key().application()).distinct().toList()) {
+			this.guards.add(StepGuard.announceStep(tree.records(), context));
+		}
 	}
 
 	private void add(Edit edit) {
@@ -140,7 +150,8 @@ final class Transaction {
 		String previousValue = (before != null) ? before.value() : null;
 		ChangeLogEntry change = ChangeLogEntry.ofProperty(path, key.application(), key.key(), previousValue,
 				edit.value(), this.author);
-		this.records.add(this.changes.toOperation(change));
+		this.records.add((this.reversal != null) ? this.changes.toOperation(change, this.reversal)
+				: this.changes.toOperation(change));
 		this.records.add(new ConfigRecord(this.author.by(), this.recordedReason, edit.value(), null, null)
 			.toCreateOperation(key, this.znodes));
 	}
@@ -158,7 +169,8 @@ final class Transaction {
 	 * large for one request, because ZooKeeper would close the connection.
 	 */
 	List<Op> operations() {
-		List<Op> operations = new ArrayList<>(this.values.operations());
+		List<Op> operations = new ArrayList<>(this.guards);
+		operations.addAll(this.values.operations());
 		operations.addAll(this.records);
 		int size = estimateSize(operations);
 		if (size > MAX_REQUEST_BYTES) {

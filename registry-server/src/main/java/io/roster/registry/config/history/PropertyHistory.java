@@ -62,9 +62,9 @@ record PropertyHistory(PropertyKey key, long since, NavigableMap<Integer, Proper
 	}
 
 	/**
-	 * Returns whether it is certain that no restore has created the record. A restored
-	 * value has another version than its record, so Roster records it as external before
-	 * it replaces it.
+	 * Returns whether it is certain that the record is no copy. A copied value has
+	 * another version than its record, so Roster records it as external before it
+	 * replaces it.
 	 */
 	boolean isOriginal(int number) {
 		boolean leadsToCurrentValue = this.current != null && isCurrent(this.records.lastKey())
@@ -73,6 +73,14 @@ record PropertyHistory(PropertyKey key, long since, NavigableMap<Integer, Proper
 					.stream()
 					.allMatch((each) -> each.by() != null && each.value() != null);
 		return leadsToCurrentValue || versionOf(number) == this.since;
+	}
+
+	/** Returns whether all records with higher numbers are newer than the given one. */
+	boolean isInOrder(int number) {
+		return this.records.tailMap(number, false)
+			.keySet()
+			.stream()
+			.allMatch((later) -> versionOf(later) > versionOf(number));
 	}
 
 	/** Returns the value that the given record has replaced. */

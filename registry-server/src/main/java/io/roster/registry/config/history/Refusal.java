@@ -16,6 +16,8 @@ record Refusal(Cause cause, List<PropertyKey> properties) {
 
 	static final int MAX_NAMED_PROPERTIES = 10;
 
+	static final String MAY_BE_COPY = "another program may have copied or restored its record";
+
 	static Refusal of(Cause cause, PropertyKey... properties) {
 		return new Refusal(cause, List.of(properties));
 	}
@@ -41,7 +43,9 @@ record Refusal(Cause cause, List<PropertyKey> properties) {
 		/** The history of a deleted property may have been forgotten. */
 		TOO_OLD,
 
-		/** The step may be a single record that a restore has created. */
+		/**
+		 * The step may be a single record that another program has copied or restored.
+		 */
 		RESTORED,
 
 		/** A record that is needed has been deleted. */

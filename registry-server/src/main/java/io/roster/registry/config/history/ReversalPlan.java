@@ -10,6 +10,9 @@ import io.roster.registry.config.Precondition;
 import io.roster.registry.config.PropertyKey;
 import io.roster.registry.config.PropertyNodes;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.json.JsonMapper;
+
+import org.springframework.util.DigestUtils;
 
 /**
  * The edits with which an undo or a rollback brings earlier values back.
@@ -57,6 +60,11 @@ final class ReversalPlan {
 	/** Returns the edits, with the values that they replace. */
 	List<DiffView.Line> lines() {
 		return this.lines;
+	}
+
+	/** Returns a checksum of the lines. */
+	String fingerprint() {
+		return DigestUtils.md5DigestAsHex(JsonMapper.shared().writeValueAsBytes(this.lines));
 	}
 
 	/** Returns the number of values that the application has in all its profiles. */

@@ -21,12 +21,19 @@ record ReversalView(@Schema(description = "Without a profile", example = "bikesv
 		@Schema(description = "Whether more than half of these values are deleted") boolean deletesMost,
 		@Schema(description = "The new step. Missing if nothing was written",
 				example = "4294967325") @Nullable String version,
-		@Schema(description = "When it was written") @Nullable Instant at) {
+		@Schema(description = "When it was written") @Nullable Instant at,
+		@Schema(description = "Identifies the changes in the preview of a rollback",
+				example = "9e107d9d372bb6826bd81d3542a419d6") @Nullable String fingerprint) {
 
 	static ReversalView of(String context, ReversalPlan plan, @Nullable StepView written) {
 		return new ReversalView(PropertyKey.withoutProfile(context), plan.step(), plan.lines(), plan.stored(),
 				plan.deletesMost(), (written != null) ? written.version() : null,
-				(written != null) ? written.at() : null);
+				(written != null) ? written.at() : null, null);
+	}
+
+	ReversalView withFingerprint(String value) {
+		return new ReversalView(this.application, this.step, this.changes, this.stored, this.deletesMost, this.version,
+				this.at, value);
 	}
 
 }

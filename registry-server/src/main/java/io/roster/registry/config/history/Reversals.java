@@ -9,10 +9,11 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.config.ConfigTree;
 import io.roster.registry.config.ConfigWriter;
-import io.roster.registry.config.Reversal;
+import io.roster.registry.config.StepGuard;
 import io.roster.registry.config.ValueRules;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.Reversal;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -45,10 +46,16 @@ class Reversals {
 				this.threads::execute));
 	}
 
-	/** Plans the rollback to the values after a step. */
-	CompletableFuture<ReversalPlan> planRollback(String application, String version) {
+	/** Returns the guard for a plan that is made afterwards. */
+	CompletableFuture<StepGuard> readGuard(String application) {
+		return Tasks.withTimeout(this.tree.catchUp()
+			.thenApplyAsync((done) -> StepGuard.of(this.tree, application), this.threads::execute));
+	}
+
+	/** Plans the rollback to the values that the target names. */
+	CompletableFuture<ReversalPlan> planRollback(String application, Reversal target) {
 		return Tasks.withTimeout(readHistory(application).thenCompose(this::prepareRollback)
-			.thenApplyAsync((rollback) -> validate(rollback.plan(version)), this.threads::execute));
+			.thenApplyAsync((rollback) -> validate(rollback.plan(target)), this.threads::execute));
 	}
 
 	private CompletableFuture<Rollback> prepareRollback(ApplicationHistory history) {
@@ -78,12 +85,13 @@ class Reversals {
 	}
 
 	/** Writes the plan as one marked step, unless it has no edits. */
-	CompletableFuture<ReversalView> write(String application, ReversalPlan plan, Author given, Reversal reversal) {
+	CompletableFuture<ReversalView> write(String application, ReversalPlan plan, Author given, Reversal reversal,
+			StepGuard guard) {
 		if (plan.edits().isEmpty()) {
 			return CompletableFuture.completedFuture(ReversalView.of(application, plan, null));
 		}
 		Author author = (given.reason() != null) ? given : new Author(given.by(), reversal.defaultReason());
-		return this.writer.write(plan.edits(), author, reversal)
+		return this.writer.write(plan.edits(), author, reversal, guard)
 			.thenApply((step) -> ReversalView.of(application, plan, step));
 	}
 

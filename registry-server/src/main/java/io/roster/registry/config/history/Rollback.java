@@ -8,18 +8,18 @@ import java.util.function.Predicate;
 
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.config.OldVersions;
-import io.roster.registry.config.Reversal;
 import io.roster.registry.config.history.Refusal.Cause;
+import io.roster.registry.shared.changes.Reversal;
 import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Plans the edits that give an application and all its profiles the values that they had
- * after a step. A rollback exists only if the history proves each of these values.
+ * after a step, or just before it. A rollback exists only if the history proves each of
+ * these values.
  * <p>
  * Another program leaves a gap if it deletes a value at an unknown time, or writes a
- * value more often than the history shows. A step with a single value can look like a
- * restored one after it has left the change log, which keeps 1,000 steps.
+ * value more often than the history shows.
  */
 final class Rollback {
 
@@ -29,7 +29,7 @@ final class Rollback {
 
 	private final ForgottenProperties forgotten;
 
-	private final Predicate<String> isLogged;
+	private final OriginalSteps originals;
 
 	private final Instant now;
 
@@ -42,92 +42,141 @@ final class Rollback {
 		this.oldestFirst = new ArrayList<>(history.steps());
 		Collections.reverse(this.oldestFirst);
 		this.forgotten = forgotten;
-		this.isLogged = isLogged;
+		this.originals = new OriginalSteps(history, isLogged);
 		this.now = now;
 	}
 
 	/**
-	 * Compares the values after a step with the stored values.
-	 * @throws ProblemException if there is no such step, or its values are not certain
+	 * Compares the values that the target names with the stored values.
+	 * @throws ProblemException if there is no such step, or the values are not certain
 	 */
-	ReversalPlan plan(String version) {
-		List<Step> candidates = stepsWithValuesOf(version);
-		for (Step step : candidates) {
-			if (findGap(step) == null) {
-				ReversalPlan plan = new ReversalPlan(this.history, step);
+	ReversalPlan plan(Reversal target) {
+		List<Moment> candidates = momentsWithValuesOf(target);
+		for (Moment moment : candidates) {
+			if (findGap(moment) == null) {
+				ReversalPlan plan = new ReversalPlan(this.history, moment.step());
 				for (PropertyHistory property : this.history.properties()) {
-					plan.bringBack(property, property.valueAfter(Long.parseLong(step.version())).value());
+					plan.bringBack(property, property.valueAfter(moment.transaction()).value());
 				}
 				return plan;
 			}
 		}
-		throw refuse(version, candidates.isEmpty() ? null : findGap(candidates.get(0)));
+		throw refuse(target, candidates.isEmpty() ? null : findGap(candidates.get(0)));
 	}
 
 	/**
-	 * Returns the step, followed by the rollbacks to it. The records of a rollback can
-	 * displace the very records that it has read, and it must still be repeatable.
+	 * Returns the moment of the target, followed by the rollbacks to it. The records of a
+	 * rollback can displace the very records that it has read, and it must still be
+	 * repeatable.
 	 */
-	private List<Step> stepsWithValuesOf(String version) {
-		Reversal rollback = new Reversal(Reversal.Kind.ROLLBACK, version);
-		return this.oldestFirst.stream()
-			.filter((step) -> step.version().equals(version) || rollback.equals(step.reversal()))
-			.toList();
+	private List<Moment> momentsWithValuesOf(Reversal target) {
+		List<Moment> moments = new ArrayList<>();
+		for (Step step : this.oldestFirst) {
+			if (step.version().equals(target.namedStep())) {
+				moments.add((target.before() != null) ? Moment.before(step) : Moment.after(step));
+			}
+			else if (isRollbackTo(step.reversal(), target.step())) {
+				moments.add(Moment.after(step));
+			}
+		}
+		return moments;
 	}
 
-	private @Nullable Refusal findGap(Step step) {
-		long version = Long.parseLong(step.version());
-		if (OldVersions.mayHaveForgottenSince(step.at(), this.now) && this.forgotten.mayExistSince(version)) {
+	private static boolean isRollbackTo(@Nullable Reversal mark, String transaction) {
+		return mark != null && mark.kind() == Reversal.Kind.ROLLBACK && mark.step().equals(transaction);
+	}
+
+	private @Nullable Refusal findGap(Moment moment) {
+		if (OldVersions.mayHaveForgottenSince(moment.step().at(), this.now)
+				&& this.forgotten.mayExistSince(moment.transaction())) {
 			return Refusal.of(Cause.TOO_OLD);
 		}
 		for (PropertyHistory property : this.history.properties()) {
-			Cause gap = property.valueAfter(version).gap();
+			Cause gap = property.valueAfter(moment.transaction()).gap();
 			if (gap != null) {
 				return Refusal.of(gap, property.key());
 			}
 		}
-		return isOriginal(step) ? null : Refusal.of(Cause.RESTORED);
-	}
-
-	/**
-	 * A restore creates each record in a transaction of its own, which looks like a step.
-	 */
-	private boolean isOriginal(Step step) {
-		for (PropertyHistory property : this.history.properties()) {
-			Integer number = property.numberOf(step);
-			if (number != null && (step.changes().size() > 1 || property.isOriginal(number))) {
-				return true;
-			}
-		}
-		return this.isLogged.test(step.version());
+		return this.originals.contains(moment.step()) ? null : Refusal.of(Cause.RESTORED);
 	}
 
 	/** Without a gap, the history has no such step. */
-	private ProblemException refuse(String version, @Nullable Refusal gap) {
-		Step oldest = this.oldestFirst.stream().filter((step) -> findGap(step) == null).findFirst().orElse(null);
+	private ProblemException refuse(Reversal target, @Nullable Refusal gap) {
+		Step oldest = this.oldestFirst.stream()
+			.filter((step) -> findGap(Moment.after(step)) == null)
+			.findFirst()
+			.orElse(null);
 		String advice = (oldest != null)
 				? "The oldest version that the history can prove is %s.".formatted(oldest.version())
 				: "The history can prove no version.";
+		Step oldestBefore = findOldestBefore(oldest);
+		if (oldestBefore != null) {
+			advice += " For the values from just before step %1$s, use --before %1$s."
+				.formatted(oldestBefore.version());
+		}
 		ProblemException problem;
 		if (gap == null) {
 			problem = Problem.NO_SUCH_STEP
-				.exception("%s has no step %s. %s".formatted(this.history.application(), version, advice));
+				.exception("%s has no step %s. %s".formatted(this.history.application(), target.namedStep(), advice));
 		}
 		else {
-			problem = gap.toException(Problem.ROLLBACK_REFUSED,
-					"The values after step %s are not certain: %s. %s".formatted(version, describe(gap), advice));
+			problem = gap.toException(Problem.ROLLBACK_REFUSED, "The values %s step %s are not certain: %s. %s"
+				.formatted((target.before() != null) ? "before" : "after", target.namedStep(), describe(gap), advice));
 		}
-		return (oldest != null) ? problem.with("oldestVersion", oldest.version()) : problem;
+		if (oldest != null) {
+			problem = problem.with("oldestVersion", oldest.version());
+		}
+		return (oldestBefore != null) ? problem.with("oldestBefore", oldestBefore.version()) : problem;
+	}
+
+	/**
+	 * Returns the first step, up to the given one, before which the application is known
+	 * to have had values.
+	 */
+	private @Nullable Step findOldestBefore(@Nullable Step last) {
+		for (Step step : this.oldestFirst) {
+			Moment moment = Moment.before(step);
+			if (findGap(moment) == null && hasValues(moment)) {
+				return step;
+			}
+			if (step.equals(last)) {
+				break;
+			}
+		}
+		return null;
+	}
+
+	private boolean hasValues(Moment moment) {
+		return this.history.properties()
+			.stream()
+			.anyMatch((property) -> property.valueAfter(moment.transaction()).value() != null);
 	}
 
 	private static String describe(Refusal gap) {
 		return switch (gap.cause()) {
 			case TOO_OLD -> "it is older than %d days, and deleted properties are forgotten by then"
 				.formatted(OldVersions.KEPT_AFTER_DELETION.toDays());
-			case RESTORED -> "it was restored from a backup, or the list of changes no longer has it";
+			case RESTORED -> Refusal.MAY_BE_COPY;
 			case TRIMMED, WRITTEN_AGAIN -> gap.properties().get(0) + " was written too often since";
 			case OTHER_PROGRAM -> "another program has changed " + gap.properties().get(0);
 		};
+	}
+
+	/**
+	 * A point in the history, next to a step.
+	 *
+	 * @param step the step
+	 * @param transaction the last transaction whose changes count
+	 */
+	private record Moment(Step step, long transaction) {
+
+		static Moment after(Step step) {
+			return new Moment(step, Long.parseLong(step.version()));
+		}
+
+		static Moment before(Step step) {
+			return new Moment(step, Long.parseLong(step.version()) - 1);
+		}
 	}
 
 }

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletionException;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.config.PropertyKey;
-import io.roster.registry.config.Reversal;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Reversal;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -28,7 +28,7 @@ import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
- * Controller that returns an application's configuration to the values after a step.
+ * Controller that returns an application's configuration to earlier values.
  */
 @Tag(name = "Configuration")
 @RestController
@@ -36,7 +36,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class RollbackController {
 
-	private static final int MAX_ATTEMPTS = 3;
+	private static final int MAX_ATTEMPTS = 5;
 
 	private final Reversals reversals;
 
@@ -46,29 +46,42 @@ class RollbackController {
 	@ApiResponse(responseCode = "409", description = "The history cannot prove the values.")
 	@GetMapping
 	CompletableFuture<ReversalView> previewRollback(@PathVariable String application,
-			@Parameter(description = "The step.", example = "4294967320") @RequestParam String version,
+			@Parameter(description = "The step.",
+					example = "4294967320") @RequestParam(required = false) @Nullable String version,
+			@Parameter(description = "Instead of version: the step before which to go back.") @RequestParam(
+					required = false) @Nullable String before,
 			HttpServletRequest request) {
 		Author author = Author.of(request, null);
-		return this.reversals.planRollback(requireNoProfile(application), Step.requireValidVersion(version))
-			.thenApply((plan) -> this.reversals.preview(application, plan, author));
+		return this.reversals.planRollback(requireNoProfile(application), targetOf(version, before))
+			.thenApply((plan) -> this.reversals.preview(application, plan, author).withFingerprint(plan.fingerprint()));
 	}
 
 	@Operation(summary = "Roll back to a step",
 			description = "Gives the application and all its profiles the values that they had after the step, "
-					+ "as one new step. A repeated request writes nothing.")
+					+ "or just before it, as one new step. A repeated request writes nothing.")
 	@ApiResponse(responseCode = "404",
 			description = "The application has no such step. The answer names the oldest version that the history can prove.")
 	@ApiResponse(responseCode = "409",
 			description = "The history cannot prove the values, or most values would be deleted without force.")
+	@ApiResponse(responseCode = "412", description = "The values have changed since the preview. Nothing was changed.")
 	@PostMapping
 	CompletableFuture<ReversalView> rollBack(@PathVariable String application, @RequestBody RollbackBody body,
 			HttpServletRequest request) {
-		String version = body.version();
-		if (version == null) {
-			throw new InvalidRequestException("version", "version is missing: name the step to go back to.");
+		Reversal target = targetOf(body.version(), body.before());
+		return attempt(requireNoProfile(application), target, body, Author.of(request, body.reason()), MAX_ATTEMPTS);
+	}
+
+	private static Reversal targetOf(@Nullable String version, @Nullable String before) {
+		if (before == null) {
+			if (version == null) {
+				throw new InvalidRequestException("version", "version is missing: name the step to go back to.");
+			}
+			return Reversal.rollbackTo(Step.requireValidVersion(version));
 		}
-		return attempt(requireNoProfile(application), Step.requireValidVersion(version),
-				Boolean.TRUE.equals(body.force()), Author.of(request, body.reason()), MAX_ATTEMPTS);
+		if (version != null) {
+			throw new InvalidRequestException("before", "Name either version or before, and not both.");
+		}
+		return Reversal.rollbackToBefore(Step.requireValidVersion(before));
 	}
 
 	/**
@@ -76,20 +89,31 @@ class RollbackController {
 	 * once both succeed. While the other one is arriving, its values can look like those
 	 * of another program.
 	 */
-	private CompletableFuture<ReversalView> attempt(String application, String version, boolean force, Author author,
-			int attemptsLeft) {
-		return this.reversals.planRollback(application, version).thenCompose((plan) -> {
-			if (plan.deletesMost() && !force) {
-				throw Problem.DELETES_MOST_VALUES.exception("The rollback would delete %d of the %d values of %s."
-					.formatted(plan.deletions(), plan.stored(), application));
-			}
-			return this.reversals.write(application, plan, author, new Reversal(Reversal.Kind.ROLLBACK, version));
-		}).exceptionallyCompose((failure) -> {
-			if (attemptsLeft > 1 && isConflict(failure)) {
-				return attempt(application, version, force, author, attemptsLeft - 1);
-			}
-			return CompletableFuture.failedFuture(failure);
-		});
+	private CompletableFuture<ReversalView> attempt(String application, Reversal target, RollbackBody body,
+			Author author, int attemptsLeft) {
+		return this.reversals.readGuard(application)
+			.thenCompose((guard) -> this.reversals.planRollback(application, target).thenCompose((plan) -> {
+				requireConsent(application, plan, body);
+				return this.reversals.write(application, plan, author, target, guard);
+			}))
+			.exceptionallyCompose((failure) -> {
+				if (attemptsLeft > 1 && isConflict(failure)) {
+					return attempt(application, target, body, author, attemptsLeft - 1);
+				}
+				return CompletableFuture.failedFuture(failure);
+			});
+	}
+
+	private static void requireConsent(String application, ReversalPlan plan, RollbackBody body) {
+		boolean differsFromPreview = body.fingerprint() != null && !body.fingerprint().equals(plan.fingerprint());
+		if (differsFromPreview && !plan.edits().isEmpty()) {
+			throw Problem.CONFIG_CHANGED
+				.exception("The values of %s have changed since the preview.".formatted(application));
+		}
+		if (plan.deletesMost() && !Boolean.TRUE.equals(body.force())) {
+			throw Problem.DELETES_MOST_VALUES.exception("The rollback would delete %d of the %d values of %s."
+				.formatted(plan.deletions(), plan.stored(), application));
+		}
 	}
 
 	private static boolean isConflict(Throwable failure) {
@@ -111,6 +135,8 @@ class RollbackController {
 	@Schema(name = "ConfigurationRollback", description = "The step to go back to.")
 	record RollbackBody(
 			@Schema(description = "The version of the step.", example = "4294967320") @Nullable String version,
+			@Schema(description = "Instead of version: the step before which to go back.") @Nullable String before,
+			@Schema(description = "From the preview. If the changes differ by now, nothing is written.") @Nullable String fingerprint,
 			@Schema(description = "Why.", example = "bad release") @Nullable String reason,
 			@Schema(description = "Allows deleting more than half of the values.") @Nullable Boolean force) {
 	}

@@ -5,7 +5,7 @@ import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.config.Reversal;
+import io.roster.registry.shared.changes.Reversal;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

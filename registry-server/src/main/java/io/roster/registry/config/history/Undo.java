@@ -14,8 +14,7 @@ import io.roster.registry.shared.problem.Problem;
 
 /**
  * Plans the edits that reverse one step. An undo exists only if the history proves what
- * the whole step was, and if none of its properties was written since. A step that has
- * only deleted values must also be in the change log, which keeps 1,000 steps.
+ * the whole step was, and if none of its properties was written since.
  */
 final class Undo {
 
@@ -33,11 +32,10 @@ final class Undo {
 					"it is older than %d days, and deleted properties are forgotten by then"
 						.formatted(OldVersions.KEPT_AFTER_DELETION.toDays()));
 		}
-		// A restore creates each record in a transaction of its own, which looks like a
-		// step. A value refutes that with its version, but a deletion has none.
-		if (step.changes().stream().allMatch(Step.Change::deleted) && !isLogged.test(step.version())) {
-			throw incomplete(step, Refusal.of(Cause.RESTORED),
-					"it was restored from a backup, or the list of changes no longer has it");
+		// A value shows with its version that its record is no copy. A deletion has none.
+		if (step.changes().stream().allMatch(Step.Change::deleted)
+				&& !new OriginalSteps(history, isLogged).contains(step)) {
+			throw incomplete(step, Refusal.of(Cause.RESTORED), Refusal.MAY_BE_COPY);
 		}
 		ReversalPlan plan = new ReversalPlan(history, step);
 		List<PropertyKey> writtenAgain = new ArrayList<>();
@@ -79,7 +77,8 @@ final class Undo {
 		int unnamed = keys.size() - names.size();
 		String detail = "Written again, or restored from a backup, since step %s: %s%s.".formatted(step.version(),
 				String.join(", ", names), (unnamed > 0) ? " and " + unnamed + " more" : "");
-		return new Refusal(Cause.WRITTEN_AGAIN, keys).toException(Problem.UNDO_REFUSED, detail);
+		String advice = " A rollback with --before %s would also reverse the later steps.".formatted(step.version());
+		return new Refusal(Cause.WRITTEN_AGAIN, keys).toException(Problem.UNDO_REFUSED, detail + advice);
 	}
 
 	private static ProblemException incomplete(Step step, Refusal refusal, String cause) {

@@ -5,8 +5,9 @@ import java.util.concurrent.CompletableFuture;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.config.PropertyKey;
-import io.roster.registry.config.Reversal;
+import io.roster.registry.config.StepGuard;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Reversal;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -64,8 +65,9 @@ class UndoController {
 			throw new InvalidRequestException("version", "version is missing: name the step to undo.");
 		}
 		Author author = Author.of(request, body.reason());
-		Reversal mark = new Reversal(Reversal.Kind.UNDO, version);
-		return plan(application, version).thenCompose((plan) -> this.reversals.write(application, plan, author, mark));
+		Reversal mark = Reversal.undoOf(version);
+		return plan(application, version)
+			.thenCompose((plan) -> this.reversals.write(application, plan, author, mark, StepGuard.NONE));
 	}
 
 	private CompletableFuture<ReversalPlan> plan(String application, @Nullable String version) {

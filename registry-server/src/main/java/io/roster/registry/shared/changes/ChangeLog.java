@@ -74,6 +74,17 @@ public class ChangeLog {
 	}
 
 	/**
+	 * Returns the operation that records one part of an undo or a rollback, like
+	 * {@link #toOperation(ChangeLogEntry)}.
+	 * @param change the change of one property
+	 * @param reversal the mark of the step
+	 * @return the operation
+	 */
+	public Op toOperation(ChangeLogEntry change, Reversal reversal) {
+		return this.journal.append(reversal.recordPrefix(), this.json.writeValueAsBytes(change));
+	}
+
+	/**
 	 * Fails with {@link Problem#NOT_READ_YET} if the log has not been loaded from
 	 * ZooKeeper yet.
 	 */
@@ -128,8 +139,7 @@ public class ChangeLog {
 		}
 		try {
 			ChangeLogEntry change = this.json.readValue(data, ChangeLogEntry.class);
-			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change,
-					HostChangeId.valueIn(node.name())));
+			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change, node.name()));
 		}
 		catch (JacksonException ex) {
 			log.debug("{} does not contain a valid change record", node.path(), ex);

@@ -2,6 +2,7 @@ package io.roster.registry.shared.changes;
 
 import java.time.Instant;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.shared.changes.ChangeLogEntry.Action;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -31,12 +32,13 @@ public record ChangeView(
 		@Schema(description = "The principal. anonymous if the server has no credentials", example = "ann") String by,
 		@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason,
 		@Schema(description = "The same for all changes of one drain or undrain of a host. null for other changes",
-				example = "3f9a1c07be52") @Nullable String hostChange) {
+				example = "3f9a1c07be52") @Nullable String hostChange,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal) {
 
-	static ChangeView of(long revision, Instant at, ChangeLogEntry change, @Nullable String hostChange) {
+	static ChangeView of(long revision, Instant at, ChangeLogEntry change, String recordName) {
 		return new ChangeView(Long.toString(revision), at, change.area(), change.action(), change.path(), change.name(),
 				change.detail(), change.endpoint(), change.registration(), change.before(), change.value(), change.by(),
-				change.reason(), hostChange);
+				change.reason(), HostChangeId.valueIn(recordName), Reversal.markIn(recordName));
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -22,6 +23,10 @@ import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
 import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.Edit;
+import io.roster.registry.config.StepGuard;
+import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.Reversal;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -86,6 +91,100 @@ class ConfigRollbackTests extends AbstractServerTests {
 			operators.shutdown();
 		}
 		assertThat(this.api.json(path("race", "steps")).get("steps")).hasSize(4);
+	}
+
+	@Test
+	void differentRollbacksAtOnceLeaveTheValuesOfOne() throws Exception {
+		ExecutorService operators = Executors.newCachedThreadPool();
+		try {
+			for (int round = 0; round < 5; round++) {
+				String application = "rivals-" + round;
+				String first = step(application, "a=1", "b=1");
+				String second = step(application, "a=2", "b=2");
+				step(application, "b=1");
+				List<Callable<HttpResponse<String>>> both = List.of(() -> rollBack(application, first),
+						() -> rollBack(application, second));
+				for (Future<HttpResponse<String>> response : operators.invokeAll(both)) {
+					assertThat(response.get().statusCode()).isEqualTo(200);
+				}
+				assertThat(values(application)).isIn(Map.of("a", "1", "b", "1"), Map.of("a", "2", "b", "2"));
+			}
+		}
+		finally {
+			operators.shutdown();
+		}
+	}
+
+	@Test
+	void aConfirmedRollbackWritesItsPreviewOrNothing() throws Exception {
+		String good = step("pay", "a=1", "b=1");
+		step("pay", "a=2");
+		String seen = this.api.json(path("pay", "rollback?version=" + good)).get("fingerprint").asString();
+		step("pay", "enabled=false");
+		Problems.assertProblem(confirm("pay", good, seen), 412, "config-changed");
+		assertThat(values("pay")).isEqualTo(Map.of("a", "2", "b", "1", "enabled", "false"));
+
+		seen = this.api.json(path("pay", "rollback?version=" + good)).get("fingerprint").asString();
+		assertThat(confirm("pay", good, seen).statusCode()).isEqualTo(200);
+		assertThat(values("pay")).isEqualTo(Map.of("a", "1", "b", "1"));
+		assertThat(confirm("pay", good, seen).statusCode()).as("a repeated request").isEqualTo(200);
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "late-value, b=2", "late-key, c=1", "late-profile, dev:c=1" })
+	void aStepBetweenThePlanAndItsWriteStopsTheWrite(String application, String change, @Autowired Reversals reversals)
+			throws Exception {
+		Reversal target = Reversal.rollbackTo(step(application, "a=1", "b=1"));
+		step(application, "a=2");
+		StepGuard guard = reversals.readGuard(application).get();
+		ReversalPlan plan = reversals.planRollback(application, target).get();
+		step(application, change);
+		assertThatExceptionOfType(ExecutionException.class)
+			.isThrownBy(() -> reversals.write(application, plan, new Author("ann", null), target, guard).get())
+			.withMessageContaining("at the same time");
+		assertThat(values(application)).containsEntry("a", "2");
+	}
+
+	@Test
+	void valuesWithoutAStepComeBackFromBeforeTheFirstStep() throws Exception {
+		this.nodes.write("/config/moved/a", "1");
+		this.nodes.write("/config/moved/b", "1");
+		String bad = step("moved", "a=bad", "c=new");
+		step("moved", "a=worse", "b");
+		JsonNode refusal = ApiClient.json(rollBack("moved", "1"));
+		assertThat(refusal.get("oldestBefore").asString()).isEqualTo(bad);
+		assertThat(refusal.get("detail").asString()).contains("--before " + bad);
+
+		assertThat(rollBackToBefore("moved", bad).statusCode()).isEqualTo(200);
+		assertThat(values("moved")).isEqualTo(Map.of("a", "1", "b", "1"));
+		JsonNode mark = this.api.json(path("moved", "steps")).at("/steps/0/reversal");
+		assertThat(mark.get("before").asString()).isEqualTo(bad);
+		assertWritesNothing("moved", mark.get("step").asString());
+		assertThat(this.api.json("/api/v1/changes?limit=1").at("/changes/0/reversal")).isEqualTo(mark);
+		assertThat(this.nodes.read("/roster/config/moved/a/v0000000003", new Stat()))
+			.as("releases must not take it for a rollback to the step itself")
+			.contains("\" Rollback to before step " + bad);
+	}
+
+	@Test
+	void aValueBeforeAStepThatTheHistoryLacksIsNotGuessed() throws Exception {
+		this.nodes.write("/config/unproven/a", "1");
+		String bad = step("unproven", "b=1");
+		this.nodes.write("/config/unproven/a", "2");
+		Problems.assertProblem(rollBackToBefore("unproven", bad), 409, "rollback-refused");
+		Problems.assertProblem(this.api.get(path("unproven", "rollback?version=1&before=1")), 400, "invalid-request");
+	}
+
+	@Test
+	void aDeletionNeedsNoEntryInTheChangeLog(@Autowired ConfigTree tree) throws Exception {
+		step("unset", "a=1", "b=1");
+		String good = step("unset", "b");
+		step("unset", "a=2");
+		ApplicationHistory history = new ApplicationHistory(tree, "unset");
+		Rollback rollback = new Rollback(history, new ForgottenProperties(List.of()), (version) -> false,
+				Instant.now());
+		assertThat(rollback.plan(Reversal.rollbackTo(good)).edits()).map(Edit::value).containsExactly("1");
+		assertThat(Undo.plan(history, history.requireStep(good), (version) -> false, Instant.now()).edits()).hasSize(1);
 	}
 
 	@Test
@@ -154,7 +253,7 @@ class ConfigRollbackTests extends AbstractServerTests {
 			ApplicationHistory history = new ApplicationHistory(tree, "stable");
 			ForgottenProperties forgotten = ForgottenProperties.read(history, tree, Znodes.of(coordination)).get();
 			return new Rollback(history, forgotten, (version) -> false, Instant.now().plus(Duration.ofDays(90)))
-				.plan(good);
+				.plan(Reversal.rollbackTo(good));
 		};
 		assertThat(monthsLater.call().edits()).hasSize(3);
 		for (String znode : List.of("/v0000000000", "/v0000000001", "")) {
@@ -200,14 +299,18 @@ class ConfigRollbackTests extends AbstractServerTests {
 		Random random = new Random(seed);
 		String application = "random-" + seed;
 		Map<String, Map<String, String>> states = new LinkedHashMap<>();
+		Map<String, Map<String, String>> statesBefore = new HashMap<>();
 		int written = 0;
+		int provenBefore = 0;
 		for (int round = 0; round < 40; round++) {
 			Map<String, String> before = values(application);
 			List<String> versions = List.copyOf(states.keySet());
 			int action = versions.isEmpty() ? 0 : random.nextInt(withOtherPrograms ? 7 : 6);
 			JsonNode result = ApiClient.parse("{}");
 			if (action < 3) {
-				states.put(step(application, randomChanges(random, before)), values(application));
+				String version = step(application, randomChanges(random, before));
+				states.put(version, values(application));
+				statesBefore.put(version, before);
 			}
 			else if (action == 3) {
 				result = ApiClient.json(this.api.send("POST", path(application, "undo"),
@@ -224,8 +327,34 @@ class ConfigRollbackTests extends AbstractServerTests {
 			if (result.has("version")) {
 				states.put(result.get("version").asString(), values(application));
 			}
+			if (round % 5 == 4) {
+				provenBefore += checkPreviewsToBefore(application, statesBefore);
+			}
 		}
+		assertThat(provenBefore).as("previews of a rollback to before a step").isGreaterThan(1);
 		assertThat(written).as("rollbacks that have written").isGreaterThan(1);
+	}
+
+	/** Returns the number of previews that were not refused. */
+	private int checkPreviewsToBefore(String application, Map<String, Map<String, String>> statesBefore)
+			throws Exception {
+		Map<String, String> stored = values(application);
+		int proven = 0;
+		for (Map.Entry<String, Map<String, String>> state : statesBefore.entrySet()) {
+			HttpResponse<String> preview = this.api.get(path(application, "rollback?before=" + state.getKey()));
+			assertThat(preview.statusCode()).as(preview.body()).isIn(200, 404, 409);
+			if (preview.statusCode() == 200) {
+				Map<String, String> result = new TreeMap<>(stored);
+				for (JsonNode line : ApiClient.json(preview).get("changes")) {
+					String prefix = line.has("profile") ? line.get("profile").asString() + ":" : "";
+					result.compute(prefix + line.get("key").asString(),
+							(key, old) -> line.has("value") ? line.get("value").asString() : null);
+				}
+				assertThat(result).isEqualTo(state.getValue());
+				proven++;
+			}
+		}
+		return proven;
 	}
 
 	private JsonNode checkRollback(String application, String version, Map<String, Map<String, String>> states)
@@ -277,6 +406,15 @@ class ConfigRollbackTests extends AbstractServerTests {
 
 	private HttpResponse<String> rollBack(String application, String version) throws Exception {
 		return this.api.send("POST", path(application, "rollback"), "{\"version\":\"" + version + "\",\"force\":true}");
+	}
+
+	private HttpResponse<String> rollBackToBefore(String application, String version) throws Exception {
+		return this.api.send("POST", path(application, "rollback"), ApiClient.body("before", version));
+	}
+
+	private HttpResponse<String> confirm(String application, String version, String fingerprint) throws Exception {
+		return this.api.send("POST", path(application, "rollback"),
+				ApiClient.body("version", version, "fingerprint", fingerprint));
 	}
 
 	private String step(String application, String... changes) throws Exception {

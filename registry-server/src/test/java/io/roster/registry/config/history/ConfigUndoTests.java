@@ -110,7 +110,7 @@ class ConfigUndoTests extends AbstractServerTests {
 		this.nodes.write("/roster/config/restored/a/v0000000001", "{\"by\":\"ann\"}");
 		assertRefused("restored",
 				this.api.json("/api/v1/config/restored/history/steps").at("/steps/0/version").asString(),
-				"restored from a backup");
+				"copied or restored");
 	}
 
 	@Test
