@@ -61,7 +61,23 @@ final class ConfigReversal {
 	/** Reads the changes, and prints them below the title and the step. */
 	ConfigDiff preview(@Nullable String version, String title) {
 		String query = (version != null) ? "?version=" + version : "";
-		JsonObject preview = this.api.read(this.path + query).requireSupported(this.unsupported).requireCurrent();
+		return print(this.api.read(this.path + query).requireSupported(this.unsupported).requireCurrent(), title);
+	}
+
+	/** Reads and prints the changes of a rollback to just before a step. */
+	ConfigDiff previewBefore(String version) {
+		Api.Response response = this.api.read(this.path + "?before=" + version).requireSupported(this.unsupported);
+		if (response.isProblem("invalid-request")
+				&& response.problem().getString("detail", "").startsWith("version is missing")) {
+			throw new Failure(Failure.REFUSED, this.unsupported);
+		}
+		JsonObject preview = response.requireCurrent();
+		// The server may take the values from an earlier rollback to the same point.
+		boolean isNamedStep = version.equals(preview.getObject("step").getString("version"));
+		return print(preview, isNamedStep ? "Rollback to before " : "Rollback to ");
+	}
+
+	private ConfigDiff print(JsonObject preview, String title) {
 		preview.put("dryRun", this.options.dryRun);
 		ConfigDiff diff = new ConfigDiff(preview.getString("application"), preview);
 		this.terminal.print(Terminal.escape(title + ConfigSteps.describe(preview.getObject("step")) + ":"));
@@ -97,6 +113,9 @@ final class ConfigReversal {
 		Map<String, Object> body = new HashMap<>(request);
 		if (this.options.why != null) {
 			body.put("reason", this.options.why);
+		}
+		if (diff.json().isString("fingerprint")) {
+			body.put("fingerprint", diff.json().getString("fingerprint"));
 		}
 		List<ConfigEdit> shown = diff.edits(false);
 		diff.json()

@@ -12,16 +12,21 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The {@code roster config rollback} command, which restores the values that an
- * application had after a step.
+ * application had after a step, or just before it.
  */
-@Command(name = "rollback", description = "Go back to the values that an application had after a step.", footer = { "",
-		"The application and all its profiles get these values in one new step. A repeated rollback writes nothing, "
-				+ "and succeeds. If the history cannot prove the values, the command changes nothing, "
-				+ "and names the oldest version that it can prove." })
+@Command(name = "rollback", description = "Go back to the values that an application had after a step, or before it.",
+		footer = { "",
+				"The application and all its profiles get these values in one new step. A repeated rollback writes nothing, "
+						+ "and succeeds. If the history cannot prove the values, the command changes nothing, "
+						+ "and names the oldest version that it can prove. It also changes nothing "
+						+ "if somebody writes a value after the command has printed the changes." })
 final class ConfigRollbackCommand extends Subcommand implements Callable<Integer> {
 
 	private static final String UNSUPPORTED = "this server cannot roll back. Upgrade registry-server, "
 			+ "or see: roster config undo";
+
+	private static final String BEFORE_UNSUPPORTED = "this server cannot roll back to before a step. "
+			+ "Upgrade registry-server, or name the last good step";
 
 	@Parameters(index = "0", paramLabel = "APPLICATION",
 			description = "The name of the application, without a profile.")
@@ -30,6 +35,10 @@ final class ConfigRollbackCommand extends Subcommand implements Callable<Integer
 	@Parameters(index = "1", paramLabel = "VERSION",
 			description = "The last good step, as 'roster config history APPLICATION' shows it.")
 	private String version = "";
+
+	@Option(names = "--before",
+			description = "Go back to the values from just before VERSION, which then is the first bad step.")
+	private boolean before;
 
 	@Option(names = "--force", description = "Let the rollback delete more than half of the application's values.")
 	private boolean force;
@@ -45,14 +54,15 @@ final class ConfigRollbackCommand extends Subcommand implements Callable<Integer
 	public Integer call() {
 		ConfigReversal.requireNumber(this.version);
 		ConfigReversal rollback = new ConfigReversal(terminal(), createApi(), this.options, this.application,
-				"rollback", UNSUPPORTED);
-		ConfigDiff diff = rollback.preview(this.version, "Rollback to ");
+				"rollback", this.before ? BEFORE_UNSUPPORTED : UNSUPPORTED);
+		ConfigDiff diff = this.before ? rollback.previewBefore(this.version)
+				: rollback.preview(this.version, "Rollback to ");
 		if (diff.json().getBoolean("deletesMost") && !this.force) {
 			throw new Failure(Failure.REFUSED,
 					"nothing was changed, because the rollback would delete %s. If that is intended, add --force"
 						.formatted(ConfigReversal.describeDeletions(diff)));
 		}
-		return rollback.finish(diff, Map.of("version", this.version, "force", this.force));
+		return rollback.finish(diff, Map.of(this.before ? "before" : "version", this.version, "force", this.force));
 	}
 
 }

@@ -60,6 +60,9 @@ final class ConfigSteps {
 			return reason;
 		}
 		String mark = (isUndo(reversal) ? "Undo of step " : "Rollback to step ") + reversal.getString("step");
+		if (reversal.isString("before")) {
+			mark = "Rollback to before step " + reversal.getString("before");
+		}
 		return reason.equals(mark) ? mark : mark + ": " + reason;
 	}
 

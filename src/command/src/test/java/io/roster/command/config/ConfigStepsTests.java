@@ -196,6 +196,26 @@ class ConfigStepsTests {
 			.doesNotContain("Written.");
 	}
 
+	@Test
+	void aRollbackToBeforeAStepConfirmsItsPreview() throws Exception {
+		this.server.answer("GET /config/shop/history/rollback?before=7",
+				PREVIEW.replace("'changes'", "'fingerprint':'f1','changes'"));
+		this.server.answer(ROLLBACK, 412, "{'detail':'changed since the preview'}");
+		Run run = this.server.run("config", "rollback", "shop", "--before", "7");
+		run.assertFailed(1, "changed since the preview");
+		assertThat(run.out()).startsWith("Rollback to before step 7 ");
+		assertThat(this.server.lastRequest().json())
+			.isEqualTo(Map.of("before", "7", "force", false, "fingerprint", "f1"));
+	}
+
+	@Test
+	void anEarlierServerCannotRollBackToBeforeAStep() {
+		this.server.answer("GET /config/shop/history/rollback?before=7", 400,
+				"{'type':'urn:roster:problem:invalid-request','detail':'version is missing.'}");
+		this.server.run("config", "rollback", "shop", "--before", "7").assertFailed(1, "Upgrade registry-server");
+		assertThat(this.server.calls()).doesNotContain(ROLLBACK);
+	}
+
 	private Run atTerminal(String typed, String... arguments) {
 		InputStream keyboard = System.in;
 		System.setIn(new ByteArrayInputStream((typed + "\n").getBytes(StandardCharsets.UTF_8)));
