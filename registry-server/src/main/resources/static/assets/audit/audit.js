@@ -96,6 +96,11 @@ function renderFilters(query) {
   </div>`;
 }
 
+function renderReversal({ kind, step, before }) {
+  const text = before ? t('audit.mark.before', { step: before }) : t('audit.mark.' + kind, { step });
+  return html` <span class="pill reversal">${text}</span>`;
+}
+
 function renderRow(record) {
   const reason = record.operator ? (record.reason ?? t('author.noreason')) : '–';
   return html`<tr>
@@ -112,7 +117,9 @@ function renderRow(record) {
       ${describeDetail(record)}
     </td>
     <td data-label=${t('audit.by')}>${record.operator ? principalName(record.by) : '–'}</td>
-    <td class=${record.operator ? '' : 'none'} data-label=${t('audit.reason')}>${reason}</td>
+    <td class=${record.operator ? '' : 'none'} data-label=${t('audit.reason')}>
+      ${reason}${record.reversal ? renderReversal(record.reversal) : nothing}
+    </td>
   </tr>`;
 }
 

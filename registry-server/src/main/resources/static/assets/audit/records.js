@@ -132,6 +132,7 @@ function fromChange(change) {
     subject,
     detail: detail && [detail, values].filter(Boolean).join(': '),
     href: HREFS[area](change),
+    reversal: change.reversal,
     by,
     reason,
     operator: true,

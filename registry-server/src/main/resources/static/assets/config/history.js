@@ -14,6 +14,9 @@ import {
   describeReversal,
   explainRefusal,
   givenReason,
+  kindOf,
+  loadPreview,
+  renderOutcome,
   renderStepDiff,
 } from './reversal.js';
 
@@ -25,8 +28,8 @@ const MAX_UNFOLDED_KEYS = 4;
 
 /**
  * The number of steps to load, the versions of the open steps, and the user's last action on a step:
- * {action, version, route, busy, problem, diff}. They last until the user selects another
- * application.
+ * {action, version, route, busy, problem, offer, diff, outcome}. They last until the user selects
+ * another application.
  */
 let stepsState = null;
 
@@ -142,8 +145,12 @@ function renderRollBackButton(application, key, onChanged, current, entry) {
   </button>`;
 }
 
-/** Loads the latest steps of an application. */
-export function loadSteps(application) {
+/**
+ * Loads the latest steps of an application. The page of a profile lists the steps of all profiles,
+ * because a rollback reverses them all.
+ */
+export function loadSteps(name) {
+  const [application] = name.split(',');
   if (stepsState?.application !== application) {
     stepsState = { application, limit: STEPS_PER_PAGE, open: new Set(), attempt: null };
   }
@@ -163,8 +170,14 @@ async function attemptAction(action, version, run) {
     await run(attempt);
   } catch (error) {
     attempt.problem = () => describeFailure(error);
+    const { cause, oldestBefore } = error.problem ?? {};
+    attempt.offer = cause === 'WRITTEN_AGAIN' ? version : oldestBefore;
   }
   attempt.busy = false;
+  showResult();
+}
+
+function showResult() {
   redraw();
   requestAnimationFrame(() =>
     document.getElementById('step-result')?.scrollIntoView({ block: 'nearest' }),
@@ -174,12 +187,15 @@ async function attemptAction(action, version, run) {
 /** Loads the preview of an undo or a rollback, and opens the dialog. */
 function previewReversal(action, application, version, onChanged) {
   attemptAction(action, version, async (attempt) => {
-    const path = apiPath`config/${application}/history/${action}?version=${version}`;
-    const preview = await callApi('GET', path);
+    const preview = await loadPreview(action, application, version);
     if (preview.changes.length === 0) {
-      attempt.problem = () => t(`config.${action}.empty`);
+      attempt.problem = () => t(`config.${kindOf(action)}.empty`);
     } else if (attempt === currentAttempt()) {
-      askReversal(action, preview, onChanged);
+      askReversal(action, version, preview, (outcome) => {
+        attempt.outcome = outcome;
+        onChanged();
+        showResult();
+      });
     }
   });
 }
@@ -269,22 +285,52 @@ function renderStep(application, step, onChanged) {
         </div>
       </td>
     </tr>
-    ${hasResult ? renderResult(attempt) : nothing}`;
+    ${hasResult ? renderResult(application, attempt, onChanged) : nothing}`;
 }
 
-function renderResult({ action, problem, diff }) {
+function renderBeforeButton(application, version, onChanged) {
+  if (!hasRole('operator')) {
+    return nothing;
+  }
+  return html`<button
+    class="quiet small"
+    @click=${() => previewReversal('before', application, version, onChanged)}
+  >
+    ${t('config.before', { version })}
+  </button>`;
+}
+
+function renderResult(application, { action, problem, offer, diff }, onChanged) {
   const renderProblem = () =>
     html`<p class="note bad" role="alert">
-      <strong>${t(`config.${action}.refused`)}</strong> ${problem()}
+      <strong>${t(`config.${kindOf(action)}.refused`)}</strong> ${problem()}
+      ${offer ? renderBeforeButton(application, offer, onChanged) : nothing}
     </p>`;
   return html`<tr>
     <td colspan="5" id="step-result">${diff ? renderStepDiff(diff) : renderProblem()}</td>
   </tr>`;
 }
 
-function renderOlderSteps(shown, total, onChanged) {
+/** Renders the result of an undo or a rollback, or the failure of one whose step is not listed. */
+function renderNotice(steps) {
+  const { action, version, outcome, problem } = currentAttempt() ?? {};
+  if (outcome) {
+    return html`<p class="note good" id="step-result" role="status">
+      ${renderOutcome(action, outcome)}
+    </p>`;
+  }
+  const isListed = steps.some((step) => step.version === version);
+  return problem && !isListed
+    ? html`<p class="note bad" id="step-result" role="alert">${problem()}</p>`
+    : nothing;
+}
+
+function renderOlderSteps(application, steps, total, onChanged) {
+  const shown = steps.length;
   if (shown >= total) {
-    return nothing;
+    return html`<div class="buttons older">
+      ${renderBeforeButton(application, steps.at(-1).version, onChanged)}
+    </div>`;
   }
   const showOlder = () => {
     stepsState.limit = Math.min(MAX_STEPS, 4 * stepsState.limit);
@@ -304,7 +350,10 @@ export function renderSteps(name, { application, total, steps }, onChanged) {
   if (steps.length === 0) {
     return html`<p class="empty">${t('config.steps.none', { application: name })}</p>`;
   }
-  return html`<p class="soft">${t('config.steps.about')}</p>
+  return html`<p class="soft">
+      ${t('config.steps.about')} ${t('config.steps.scope', { application })}
+    </p>
+    ${renderNotice(steps)}
     <table class="steps stack" aria-label=${t('config.steps')}>
       <thead>
         <tr>
@@ -323,5 +372,5 @@ export function renderSteps(name, { application, total, steps }, onChanged) {
         )}
       </tbody>
     </table>
-    ${renderOlderSteps(steps.length, total, onChanged)}`;
+    ${renderOlderSteps(application, steps, total, onChanged)}`;
 }

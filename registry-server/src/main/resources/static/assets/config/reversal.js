@@ -11,11 +11,13 @@ import { byKey, renderStepKey, writerName } from './changes.js';
 const PROBLEMS = ['no-such-step', 'config-changed', 'deletes-most-values', 'too-large-for-zookeeper'];
 
 /** Returns the text that marks an undo or a rollback. */
-export const describeReversal = ({ kind, step }) => t('config.mark.' + kind, { step });
+export function describeReversal({ kind, step, before }) {
+  return before ? t('config.mark.before', { step: before }) : t('config.mark.' + kind, { step });
+}
 
 /** Returns the reason that the author gave, or null. The server fills in a missing one. */
 export function givenReason({ reason, reversal }) {
-  const isDefault = reversal && /^(Undo of|Rollback to) step \d+$/.test(reason);
+  const isDefault = reversal && /^(Undo of|Rollback to( before)?) step \d+$/.test(reason);
   return isDefault ? null : reason;
 }
 
@@ -71,6 +73,18 @@ function effectOf({ before, value }) {
   return before == null ? 'restored' : 'changed';
 }
 
+/** Renders what an undo or a rollback has written. */
+export function renderOutcome(action, { version, changes }) {
+  if (!version) {
+    return t(`config.${kindOf(action)}.empty`);
+  }
+  const effects = [...Map.groupBy(changes, effectOf)].map(([effect, { length }]) =>
+    t('config.done.' + effect, { count: length }),
+  );
+  return html`<strong>${t(`config.${kindOf(action)}.done`, { version })}</strong>
+    ${effects.join(' · ')}`;
+}
+
 function renderPreview(changes) {
   const byEffect = Map.groupBy(changes.toSorted(byKey), effectOf);
   const count = (effect) => byEffect.get(effect).length;
@@ -102,32 +116,73 @@ function renderWarnings(action, { application, step, changes, stored, deletesMos
 }
 
 /**
- * Shows the server's preview, and writes the changes after confirmation.
- * @param action 'undo' or 'rollback'
+ * Loads what an undo or a rollback would change.
+ * @param action 'undo', 'rollback', or 'before' for a rollback to just before the step
  */
-export function askReversal(action, preview, onChanged) {
-  const { application, step, changes, deletesMost } = preview;
-  const { version } = step;
+export function loadPreview(action, application, version) {
+  const path =
+    action === 'before'
+      ? apiPath`config/${application}/history/rollback?before=${version}`
+      : apiPath`config/${application}/history/${action}?version=${version}`;
+  return callApi('GET', path);
+}
+
+function sendReversal(action, version, { application, deletesMost, fingerprint }, reason) {
+  if (action === 'undo') {
+    const body = { version, reason };
+    return callApi('POST', apiPath`config/${application}/history/undo`, { body });
+  }
+  const target = action === 'before' ? { before: version } : { version };
+  // Only a user who has seen the warning lets a rollback delete most values.
+  const body = { ...target, reason, fingerprint, force: deletesMost };
+  return callApi('POST', apiPath`config/${application}/history/rollback`, { body });
+}
+
+/** Returns the name under which an action has the texts that all rollbacks share. */
+export const kindOf = (action) => (action === 'before' ? 'rollback' : action);
+
+/**
+ * Shows the server's preview, and writes the changes after confirmation. If the values of a
+ * rollback have changed by then, nothing is written, and the dialog shows the new preview.
+ * @param onDone receives the server's result
+ */
+export function askReversal(action, version, firstPreview, onDone) {
+  const { application, step } = firstPreview;
+  const kind = kindOf(action);
+  let preview = firstPreview;
+  const confirm = async (reason) => {
+    try {
+      return await sendReversal(action, version, preview, reason);
+    } catch (error) {
+      if (error.status !== 412 || kind !== 'rollback') {
+        throw error;
+      }
+      preview = await loadPreview(action, application, version);
+      const detail = t('config.rollback.' + (preview.changes.length > 0 ? 'outdated' : 'empty'));
+      throw new ApiError(error.status, { title: t('config.rollback.refused'), detail });
+    }
+  };
   openDialog({
     title: t(`config.${action}.title`, { application, version }),
     text: t(`config.${action}.text`),
-    confirm: t(`config.${action}.confirm`),
-    danger: deletesMost,
-    content: html`<p class="soft">
-        ${formatTime(step.at)} · ${writerName(step)} · ${givenReason(step) ?? t('author.noreason')}
-      </p>
-      ${renderWarnings(action, preview)}${renderPreview(changes)}${renderReasonField(true)}`,
+    confirm: t(`config.${kind}.confirm`),
+    danger: preview.deletesMost,
+    canConfirm: () => preview.changes.length > 0,
+    content: () =>
+      html`<p class="soft">
+          ${formatTime(step.at)} · ${writerName(step)} ·
+          ${givenReason(step) ?? t('author.noreason')}
+        </p>
+        ${renderWarnings(action, preview)}${renderPreview(preview.changes)}
+        ${renderReasonField(true)}`,
     action: async ({ reason }) => {
-      // Only a user who has seen the warning lets a rollback delete most values.
-      const body = { version, reason, ...(action === 'rollback' && { force: deletesMost }) };
       try {
-        await callApi('POST', apiPath`config/${application}/history/${action}`, { body });
+        onDone(await confirm(reason));
       } catch (error) {
         const detail = explainRefusal(error);
-        const title = t(`config.${action}.refused`);
+        const title = t(`config.${kind}.refused`);
         throw detail ? new ApiError(error.status, { title, detail }) : error;
       }
-      onChanged();
     },
   });
 }
