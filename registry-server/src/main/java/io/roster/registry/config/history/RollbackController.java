@@ -48,8 +48,8 @@ class RollbackController {
 	CompletableFuture<ReversalView> previewRollback(@PathVariable String application,
 			@Parameter(description = "The step.",
 					example = "4294967320") @RequestParam(required = false) @Nullable String version,
-			@Parameter(description = "Instead of version: the step before which to go back.") @RequestParam(
-					required = false) @Nullable String before,
+			@Parameter(description = "Instead of version: the step before which to go back.",
+					example = "4294967325") @RequestParam(required = false) @Nullable String before,
 			HttpServletRequest request) {
 		Author author = Author.of(request, null);
 		return this.reversals.planRollback(requireNoProfile(application), targetOf(version, before))
@@ -135,8 +135,10 @@ class RollbackController {
 	@Schema(name = "ConfigurationRollback", description = "The step to go back to.")
 	record RollbackBody(
 			@Schema(description = "The version of the step.", example = "4294967320") @Nullable String version,
-			@Schema(description = "Instead of version: the step before which to go back.") @Nullable String before,
-			@Schema(description = "From the preview. If the changes differ by now, nothing is written.") @Nullable String fingerprint,
+			@Schema(description = "Instead of version: the step before which to go back.",
+					example = "4294967325") @Nullable String before,
+			@Schema(description = "From the preview. If the changes differ by now, nothing is written.",
+					example = "9e107d9d372bb6826bd81d3542a419d6") @Nullable String fingerprint,
 			@Schema(description = "Why.", example = "bad release") @Nullable String reason,
 			@Schema(description = "Allows deleting more than half of the values.") @Nullable Boolean force) {
 	}
