@@ -71,7 +71,7 @@ class StepController {
 		ConfigFile file = body.read();
 		return compareAndValidate(valid, () -> {
 			DiffView diff = DiffView.compare(valid, file, this.tree);
-			this.rules.validate(diff.toEdits(valid));
+			requireNoProblems(valid, file, diff);
 			return diff.withWarnings(file.warnings(valid));
 		}, request);
 	}

@@ -118,7 +118,10 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	private static String locate(String name, PropertySource<?> document, String key) {
 		if (OriginLookup.getOrigin(document, key) instanceof TextResourceOrigin origin
 				&& origin.getLocation() != null) {
-			int line = origin.getLocation().getLine() + 1;
+			// An empty value of a properties file is located before the first column of
+			// the next line.
+			boolean isAfterLineBreak = origin.getLocation().getColumn() < 0;
+			int line = origin.getLocation().getLine() + (isAfterLineBreak ? 0 : 1);
 			return name.isEmpty() ? "Line " + line : name + ":" + line;
 		}
 		return name;

@@ -39,6 +39,8 @@ public enum FileFormat {
 
 	private static final Pattern ASSIGNMENT = Pattern.compile("[^\\s:=]++\\s*+=|!");
 
+	private static final Pattern MALFORMED_ESCAPE = Pattern.compile("\\\\u(?!\\p{XDigit}{4})");
+
 	private static final int MAX_NODES = 100_000;
 
 	private static final int MAX_DEPTH = 50;
@@ -68,10 +70,29 @@ public enum FileFormat {
 	List<PropertySource<?>> load(String text, Consumer<String> mapNameConsumer) throws IOException {
 		ByteArrayResource bytes = new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8));
 		if (this == PROPERTIES) {
-			return new PropertiesPropertySourceLoader().load("file", bytes, StandardCharsets.UTF_8);
+			try {
+				return new PropertiesPropertySourceLoader().load("file", bytes, StandardCharsets.UTF_8);
+			}
+			catch (IllegalStateException ex) {
+				requireValidEscapes(text);
+				throw ex;
+			}
 		}
 		validateYaml(text, mapNameConsumer);
 		return new YamlPropertySourceLoader().load("file", bytes);
+	}
+
+	/** Spring Boot's message for a malformed escape names no line. */
+	private static void requireValidEscapes(String text) {
+		List<String> lines = text.lines().map(String::strip).toList();
+		for (int i = 0; i < lines.size(); i++) {
+			String line = lines.get(i).replace("\\\\", "");
+			boolean isComment = line.startsWith("#") || line.startsWith("!");
+			if (!isComment && MALFORMED_ESCAPE.matcher(line).find()) {
+				throw new IllegalArgumentException(
+						"Malformed \\uxxxx encoding in line %d. Write a backslash as \\\\".formatted(i + 1));
+			}
+		}
 	}
 
 	/**

@@ -42,6 +42,7 @@ class ConfigFileTests {
 			a: !!binary AAAA                                   ; not text
 			a: !!java.io.File x                                ; line 1
 			a=\\u12                                            ; Malformed
+			a=C:\\\\users~# C:\\users~b=C:\\users              ; line 3
 			spring.config.activate.on-profile: '!prod'         ; !prod
 			spring.config.activate.on-cloud-platform: heroku   ; on-cloud-platform
 			spring.profiles: dev                               ; on-profile
