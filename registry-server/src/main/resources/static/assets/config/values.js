@@ -7,6 +7,7 @@ import { link } from '../router.js';
 import { hasRole } from '../session.js';
 import { breakable } from './breakable.js';
 import { askEdit, askRemove, byKey } from './changes.js';
+import { isEditing, renderEditor, renderEditorButton, renderWrittenStep } from './editor.js';
 import { renderWriter } from './history.js';
 import { STATES, renderUsageBadge, renderInstancesByState, worstState } from './usage.js';
 
@@ -65,7 +66,7 @@ function renderStateOption(state, all) {
   </option>`;
 }
 
-function renderFilters(all, found) {
+function renderFilters(config, all, found) {
   return html`<div class="filters">
     <label>
       ${t('config.filter')}
@@ -86,6 +87,7 @@ function renderFilters(all, found) {
       </select>
     </label>
     <p class="soft" role="status">${t('config.found', { found: found.length, all: all.length })}</p>
+    ${renderEditorButton(config)}
   </div>`;
 }
 
@@ -199,20 +201,30 @@ function renderTable(application, found, onChanged) {
 }
 
 /**
- * Renders the values of an application. The filter begins with the search that has led here, if
- * any. Calls onChanged after the user has changed a value.
+ * Renders the values of an application, or their editor if it is open. The filter begins with the
+ * search that has led here, if any. Calls onChanged after the user has changed a value.
  */
-export function renderValues({ application, properties }, search, onChanged) {
+export function renderValues(config, search, onChanged) {
+  const { application } = config;
   const isNewSearch = search !== undefined && search !== viewState?.search;
   if (viewState?.application !== application || isNewSearch) {
     viewState = { application, search, words: search ?? '', state: '', open: new Set() };
   }
+  if (isEditing(application)) {
+    return renderEditor(application, onChanged);
+  }
+  return html`${renderWrittenStep(config)}${renderStoredValues(config, onChanged)}`;
+}
+
+function renderStoredValues(config, onChanged) {
+  const { application, properties } = config;
   const all = Object.entries(properties).map(([key, property]) => ({ ...property, key }));
   if (all.length === 0) {
-    return html`<p class="soft">${t('config.empty', { application })}</p>`;
+    return html`<p class="soft">${t('config.empty', { application })}</p>
+      ${renderEditorButton(config)}`;
   }
   const found = all.filter(matches).sort(problemsFirst);
-  return html`${renderFilters(all, found)} ${renderMatches(application, onChanged, found)}`;
+  return html`${renderFilters(config, all, found)} ${renderMatches(application, onChanged, found)}`;
 }
 
 function renderMatches(application, onChanged, found) {

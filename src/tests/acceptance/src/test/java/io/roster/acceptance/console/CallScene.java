@@ -87,6 +87,11 @@ final class CallScene implements AutoCloseable {
 			.forPath(BUCKET + "/0" + port, json.getBytes(StandardCharsets.UTF_8));
 	}
 
+	/** Writes a persistent znode, as another program would. */
+	void writeZnode(String path, String data) throws Exception {
+		this.client.create().creatingParentsIfNeeded().forPath(path, data.getBytes(StandardCharsets.UTF_8));
+	}
+
 	static String call(String service) {
 		return call(service, 1, "", "");
 	}

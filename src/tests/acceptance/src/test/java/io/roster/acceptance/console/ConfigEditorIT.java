@@ -1,0 +1,315 @@
+package io.roster.acceptance.console;
+
+import java.net.http.HttpRequest;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
+import io.roster.acceptance.ApiKeys;
+import io.roster.acceptance.Http;
+import org.jspecify.annotations.NullMarked;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+/** Editing the values of an application as text. */
+@NullMarked
+@Tag("console")
+class ConfigEditorIT {
+
+	private static final String OPERATOR = ApiKeys.random();
+
+	private static final String COLLEAGUE = ApiKeys.random();
+
+	private static final String VIEWER = ApiKeys.random();
+
+	private static final long SEED = 20270103;
+
+	private static final List<String> KEY_PARTS = List.of(" ", ":", "=", "#", "!", "\\", "/**", ".", ",", "u", "价",
+			"\u00a0", "\u2028", "'", "${x}");
+
+	private static final List<String> VALUE_PARTS = List.of(" ", "  ", "\t", "\n", "\r", "\r\n", "\f", "\0", "\u001b",
+			"\u0085", "\u00a0", "\u2028", "\ufeff", "\uffff", "\\", "\\u", "\\n", "#", "!", "#---", "---", "=", ":",
+			",", "${other}", "$&", " {cipher}", "\ud83d\udeb2", "\udb40\udc01", "价", "\"", "2.50", "a:\n  - b", "<b>");
+
+	private static CallScene server;
+
+	private static Chromium chromium;
+
+	private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
+
+	@BeforeAll
+	static void start(@TempDir Path folder) {
+		server = new CallScene(folder,
+				Stream
+					.of(ApiKeys.properties(0, "ann", "operator", OPERATOR),
+							ApiKeys.properties(1, "bob", "operator", COLLEAGUE),
+							ApiKeys.properties(2, "vic", "viewer", VIEWER))
+					.flatMap((properties) -> properties)
+					.toArray(String[]::new));
+		chromium = new Chromium();
+		server.connect();
+	}
+
+	@AfterAll
+	static void stop() {
+		try (CallScene first = server; Chromium second = chromium) {
+			// Closes both, even if one of them fails.
+		}
+	}
+
+	@AfterEach
+	void noScriptHasFailed() {
+		assertThat(this.scriptErrors).isEmpty();
+	}
+
+	@Test
+	void pastedYamlIsWrittenAsOneStepAndItsUseIsShown() throws Exception {
+		write("fares", Map.of("ride.price", "2", "ride.unit", "EUR", "old", "x"));
+		write("fares,dev", Map.of("debug", "true"));
+		report("");
+		try (ConsolePage console = edit("fares")) {
+			assertThat(text(console)).hasValue("old=x\nride.price=2\nride.unit=EUR\n");
+			assertThat(console.findings()).isEmpty();
+			review(console, "ride:\n  price: 3\n  unit: EUR\n  zones: [north]\n");
+			assertThat(console.dialog().locator(".minus")).containsText(new String[] { "x", "2" });
+			assertThat(console.dialog().locator(".plus")).containsText(new String[] { "3", "north" });
+			assertThat(console.findings()).isEmpty();
+			confirm(console);
+			assertThat(values("fares")).isEqualTo(Map.of("ride.price", "3", "ride.unit", "EUR", "ride.zones[0]", "north"));
+			assertThat(values("fares,dev")).isEqualTo(Map.of("debug", "true"));
+
+			JsonNode stored = properties("fares");
+			String version = stored.path("ride.price").path("version").asString();
+			assertThat(stored.path("ride.zones[0]").path("version").asString()).isEqualTo(version);
+			Locator result = console.main().locator(".editor-result");
+			assertThat(result).containsText("Step " + version + " is written, with 3 changes.");
+			assertThat(result).containsText("in use by 1 of 1");
+			report("{\"context\": \"/config/fares\", \"property\": \"ride.zones[0]\", \"reason\": \"no zone\"}");
+			assertThat(result).containsText("refused by 1 of 1");
+		}
+	}
+
+	@Test
+	void randomKeysAndValuesSurviveTheText() {
+		Random random = new Random(SEED);
+		Map<String, String> values = new HashMap<>(Map.of("[a: b]", "first", "max-wait", "1", "maxWait", "2", "list", "",
+				"list[0]", "a", "list[7]", "b", "__proto__", "c", "constructor", "d"));
+		for (int i = 0; i < 300; i++) {
+			values.put("k" + i + ".x" + join(random, KEY_PARTS).replace(".", ".y"), join(random, VALUE_PARTS));
+		}
+		write("source", values);
+		try (ConsolePage console = edit("source")) {
+			String text = text(console).inputValue();
+			review(console, text + "# Only a comment is new.");
+			assertThat(console.text("The text changes no value.")).isVisible();
+
+			console.go("config/copy").button("Edit as text").click();
+			review(console, text);
+			confirm(console);
+			assertThat(values("copy")).as("seed %d", SEED).isEqualTo(values);
+		}
+	}
+
+	@Test
+	void valuesThatNoFileOrRuleAllowsStayAsTheyAre() throws Exception {
+		Map<String, String> values = new HashMap<>(Map.of("spring.profiles", "dev", "spring.config.activate.on-profile",
+				"dev", "a[]", "1,2", "a[0]", "3", "secret", "{cipher}abc", "loop", "${loop}", "#odd..name", "x"));
+		for (Map.Entry<String, String> entry : values.entrySet()) {
+			server.writeZnode("/config/legacy/" + entry.getKey(), entry.getValue());
+		}
+		await().atMost(Chromium.BOUND).until(() -> values("legacy").equals(values));
+		try (ConsolePage console = edit("legacy")) {
+			assertThat(console.text("A file cannot contain")).containsText("a[], spring.config.activate.on-profile");
+			console.button("Show the difference").click();
+			assertThat(console.text("The text changes no value.")).isVisible();
+			review(console, text(console).inputValue() + "added=1");
+			confirm(console);
+			values.put("added", "1");
+			assertThat(values("legacy")).isEqualTo(values);
+		}
+	}
+
+	@Test
+	void anErrorNamesItsLineAndKeepsTheText() {
+		String profileDocument = "a: 1\n---\nspring.config.activate.on-profile: dev\na: 2";
+		try (ConsolePage console = edit("typos")) {
+			assertRefused(console, "a: 1\nb: c: d\n", "line 2", "b: c: d");
+			assertRefused(console, "a=1\nb..c=\nd=1", "Line 2: key is", "b..c=");
+			assertRefused(console, "a=1\n\nb=${b}", "Line 3: The placeholders", "b=${b}");
+			assertRefused(console, "a=1\nb=C:\\users", "line 2", "b=C:\\users");
+			assertRefused(console, "a=1\nserver:\n  port: 80", "Line 2 is YAML", "server:");
+			assertRefused(console, profileDocument, "Line 3: the text has a document for a profile",
+					"spring.config.activate.on-profile: dev");
+			console.go("config/typos,prod").button("Edit as text").click();
+			assertRefused(console, profileDocument, "Line 3: the text has a document for a profile",
+					"spring.config.activate.on-profile: dev");
+		}
+	}
+
+	@Test
+	void aColleaguesChangesStayOrAreShown() {
+		write("shared", Map.of("mine", "1", "theirs", "1", "both", "1", "dropped", "1", "gone", "1"));
+		try (ConsolePage console = edit("shared")) {
+			write("shared", Map.of("theirs", "bob", "both", "bob", "dropped", "bob", "new", "bob"));
+			send("shared", List.of(Map.of("key", "gone", "delete", true)));
+			review(console, "mine=2\ntheirs=1\nboth=2\ngone=1\nfresh=2");
+			Locator conflicts = console.dialog().locator(".conflict li");
+			assertThat(conflicts).containsText(new String[] { "both", "dropped" });
+			assertThat(conflicts.first()).containsText("Written by bob");
+			assertThat(console.dialog()).containsText("these changes stay: gone, theirs, new");
+
+			write("shared", Map.of("fresh", "bob"));
+			console.dialog().getByLabel("Reason").fill("first try");
+			console.press(console.dialog(), "Write the step");
+			assertThat(console.dialog()).containsText("Nothing was written");
+			assertThat(conflicts).containsText(new String[] { "both", "dropped", "fresh" });
+			assertThat(values("shared")).containsEntry("mine", "1").containsEntry("fresh", "bob");
+
+			console.agree("Write the step");
+			assertThat(values("shared"))
+				.isEqualTo(Map.of("mine", "2", "theirs", "bob", "both", "2", "new", "bob", "fresh", "2"));
+		}
+	}
+
+	@Test
+	void deletingMostValuesWarnsAndTheTextOutlastsEscapeAndOtherViews() {
+		write("stock", Map.of("a", "1", "b", "1", "c", "1"));
+		try (ConsolePage console = edit("stock")) {
+			review(console, "a=1");
+			assertThat(console.dialog()).containsText("This deletes most values of stock: 2 of 3.");
+			assertThat(console.dialog().locator("button.danger")).hasText("Write the step");
+			console.page().keyboard().press("Escape");
+			assertThat(console.dialog()).hasCount(0);
+			text(console).press("Escape");
+			console.show("audit");
+			console.go("config/stock");
+			assertThat(text(console)).hasValue("a=1");
+
+			console.button("Cancel").click();
+			console.agree("Discard");
+			assertThat(console.text("3 of 3 properties")).isVisible();
+		}
+	}
+
+	@Test
+	void oneOfManyValuesIsChanged() {
+		for (int from = 0; from < 1500; from += 500) {
+			write("large",
+					IntStream.range(from, from + 500)
+						.boxed()
+						.collect(Collectors.toMap((n) -> "rules.rule-" + n, (n) -> "value of rule " + n + ".")));
+		}
+		try (ConsolePage console = edit("large")) {
+			text(console).press("End");
+			text(console).pressSequentially(" More.");
+			console.button("Show the difference").click();
+			assertThat(console.dialog().getByRole(AriaRole.LISTITEM)).hasCount(1);
+			confirm(console);
+			assertThat(values("large")).hasSize(1500).containsEntry("rules.rule-0", "value of rule 0. More.");
+		}
+	}
+
+	@Test
+	void aViewerHasNoEditor() {
+		write("viewed", Map.of("a", "1"));
+		try (ConsolePage console = open("viewed", VIEWER)) {
+			assertThat(console.text("1 of 1 property")).isVisible();
+			assertThat(console.button("Edit as text")).hasCount(0);
+		}
+	}
+
+	private ConsolePage open(String application, String key) {
+		ConsolePage console = ConsolePage.open(chromium.browser(), server.uri(""));
+		console.page().onPageError(this.scriptErrors::add);
+		console.go("config/" + application).signIn(key);
+		return console;
+	}
+
+	private ConsolePage edit(String application) {
+		ConsolePage console = open(application, OPERATOR);
+		console.main().locator("#editor-open").click();
+		assertThat(text(console)).isFocused();
+		return console;
+	}
+
+	private static Locator text(ConsolePage console) {
+		return console.main().locator("textarea");
+	}
+
+	private static void review(ConsolePage console, String text) {
+		// Playwright's fill inserts line by line, which is slow for a long text.
+		text(console).evaluate("(area, text) => { area.value = text; }", text);
+		text(console).dispatchEvent("input");
+		console.button("Show the difference").click();
+	}
+
+	private static void confirm(ConsolePage console) {
+		console.dialog().getByLabel("Reason").fill("as agreed");
+		console.agree("Write the step");
+	}
+
+	private static void assertRefused(ConsolePage console, String text, String message, String line) {
+		review(console, text);
+		assertThat(console.main().locator(".editor").getByRole(AriaRole.ALERT)).containsText(message);
+		assertThat(text(console)).hasValue(text);
+		assertThat(text(console)).isFocused();
+		assertThat(text(console).evaluate("(area) => area.value.slice(area.selectionStart, area.selectionEnd)"))
+			.isEqualTo(line);
+	}
+
+	private static String join(Random random, List<String> parts) {
+		return random.ints(random.nextInt(6), 0, parts.size()).mapToObj(parts::get).collect(Collectors.joining());
+	}
+
+	private static void report(String refused) throws Exception {
+		server.writeReport(8001, """
+				{"application": "fares", "instance": "127.0.0.1:8001", "revision": "%d", "contexts": ["/config/fares"],
+				 "evidence": true, "publicReasons": true, "refused": [%s]}""".formatted(Long.MAX_VALUE, refused));
+	}
+
+	private static void write(String application, Map<String, String> values) {
+		send(application,
+				values.entrySet().stream().map((entry) -> Map.of("key", entry.getKey(), "value", entry.getValue())).toList());
+	}
+
+	private static void send(String application, List<?> changes) {
+		String json = JsonMapper.shared().writeValueAsString(Map.of("changes", changes));
+		Http.Answer answer = Http.send(request(application).header("Content-Type", "application/json")
+			.POST(HttpRequest.BodyPublishers.ofString(json)));
+		assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+	}
+
+	private static JsonNode properties(String application) {
+		return Http.send(request(application)).json().path("properties");
+	}
+
+	private static Map<String, String> values(String application) {
+		Map<String, String> values = new HashMap<>();
+		properties(application).forEachEntry((key, property) -> values.put(key, property.path("value").asString()));
+		return values;
+	}
+
+	private static HttpRequest.Builder request(String application) {
+		return HttpRequest.newBuilder(server.uri("/api/v1/config/" + application))
+			.header("Authorization", "Bearer " + COLLEAGUE);
+	}
+
+}
