@@ -160,7 +160,7 @@ class ManyInstancesIT {
 				.filter(new Locator.FilterOptions().setHasText("new kernel"));
 			assertThat(finding).containsText(host);
 			assertThat(finding).not().containsText("north");
-			assertThat(finding).hasClass("finding");
+			assertThat(finding).not().containsClass("warn");
 			assertThat(console.main().locator(".figure.planned")).containsText("drained");
 			assertThat(finding.getByRole(AriaRole.LINK)).hasCount(1);
 		}

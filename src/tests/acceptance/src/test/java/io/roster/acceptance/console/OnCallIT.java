@@ -77,7 +77,7 @@ class OnCallIT {
 		register("maps", "127.4.1.3", "1s");
 		try (ConsolePage console = open("hosts?q=127.4.1.")) {
 			assertThat(console.row("127.4.1.3").locator(".pill.bad")).hasText("all instances lost");
-			assertThat(console.row("127.4.1.2").locator(".pill")).hasClass("pill");
+			assertThat(console.row("127.4.1.2").locator(".pill:not(.warn, .bad)")).hasText("drained");
 			assertThat(console.main().locator("tbody th a"))
 				.hasText(new String[] { "127.4.1.3", "127.4.1.2", "127.4.1.1" });
 
@@ -147,7 +147,8 @@ class OnCallIT {
 	}
 
 	private static Locator openAccess(ConsolePage console) {
-		return console.main().locator("ul.attention > li", new Locator.LocatorOptions().setHasText("The znode / is open"));
+		return console.main()
+			.locator("ul.attention > li", new Locator.LocatorOptions().setHasText("The znode / is open"));
 	}
 
 	private static ConsolePage open(String address) {
