@@ -57,13 +57,11 @@ class ConfigEditorIT {
 
 	@BeforeAll
 	static void start(@TempDir Path folder) {
-		server = new CallScene(folder,
-				Stream
-					.of(ApiKeys.properties(0, "ann", "operator", OPERATOR),
-							ApiKeys.properties(1, "bob", "operator", COLLEAGUE),
-							ApiKeys.properties(2, "vic", "viewer", VIEWER))
-					.flatMap((properties) -> properties)
-					.toArray(String[]::new));
+		server = new CallScene(folder, Stream
+			.of(ApiKeys.properties(0, "ann", "operator", OPERATOR), ApiKeys.properties(1, "bob", "operator", COLLEAGUE),
+					ApiKeys.properties(2, "vic", "viewer", VIEWER))
+			.flatMap((properties) -> properties)
+			.toArray(String[]::new));
 		chromium = new Chromium();
 		server.connect();
 	}
@@ -93,7 +91,8 @@ class ConfigEditorIT {
 			assertThat(console.dialog().locator(".plus")).containsText(new String[] { "3", "north" });
 			assertThat(console.findings()).isEmpty();
 			confirm(console);
-			assertThat(values("fares")).isEqualTo(Map.of("ride.price", "3", "ride.unit", "EUR", "ride.zones[0]", "north"));
+			assertThat(values("fares"))
+				.isEqualTo(Map.of("ride.price", "3", "ride.unit", "EUR", "ride.zones[0]", "north"));
 			assertThat(values("fares,dev")).isEqualTo(Map.of("debug", "true"));
 
 			JsonNode stored = properties("fares");
@@ -110,8 +109,8 @@ class ConfigEditorIT {
 	@Test
 	void randomKeysAndValuesSurviveTheText() {
 		Random random = new Random(SEED);
-		Map<String, String> values = new HashMap<>(Map.of("[a: b]", "first", "max-wait", "1", "maxWait", "2", "list", "",
-				"list[0]", "a", "list[7]", "b", "__proto__", "c", "constructor", "d"));
+		Map<String, String> values = new HashMap<>(Map.of("[a: b]", "first", "max-wait", "1", "maxWait", "2", "list",
+				"", "list[0]", "a", "list[7]", "b", "__proto__", "c", "constructor", "d"));
 		for (int i = 0; i < 300; i++) {
 			values.put("k" + i + ".x" + join(random, KEY_PARTS).replace(".", ".y"), join(random, VALUE_PARTS));
 		}
@@ -287,7 +286,10 @@ class ConfigEditorIT {
 
 	private static void write(String application, Map<String, String> values) {
 		send(application,
-				values.entrySet().stream().map((entry) -> Map.of("key", entry.getKey(), "value", entry.getValue())).toList());
+				values.entrySet()
+					.stream()
+					.map((entry) -> Map.of("key", entry.getKey(), "value", entry.getValue()))
+					.toList());
 	}
 
 	private static void send(String application, List<?> changes) {
