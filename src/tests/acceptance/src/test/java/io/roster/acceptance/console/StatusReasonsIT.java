@@ -1,0 +1,51 @@
+package io.roster.acceptance.console;
+
+import java.nio.file.Path;
+
+import com.microsoft.playwright.Locator;
+import io.roster.acceptance.FreePorts;
+import io.roster.acceptance.Http;
+import io.roster.acceptance.RunningApplication;
+import org.assertj.core.api.Assertions;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
+
+/** The table of instances says why an instance is not up. */
+@Tag("console")
+class StatusReasonsIT {
+
+	@Test
+	void aFailedCheckIsAFaultAndADrainedHostIsPlannedWork(@TempDir Path folder) throws Exception {
+		int closedPort = FreePorts.next();
+		try (RunningApplication server = RunningApplication.launch("src/server", FreePorts.next(), folder,
+				"roster.embedded.data-dir=" + folder.resolve("data"),
+				"roster.embedded.client-port=" + FreePorts.next());
+				Chromium chromium = new Chromium();
+				ConsolePage console = ConsolePage.open(chromium.browser(), server.awaitReady().uri(""))) {
+			register(server, "{'address':'127.0.0.1','port':%d,'check':{'tcp':true}}".formatted(closedPort));
+			register(server, "{'address':'192.0.2.1','port':80,'ttl':'1h'}");
+			console.go("services/maps");
+			Locator failed = console.row("127.0.0.1:" + closedPort);
+			assertThat(failed).containsText("health check failed: connection refused");
+			assertThat(failed.locator(".pill")).containsClass("bad");
+
+			Http.Answer drain = Http.post(server.uri("/api/v1/hosts/192.0.2.1/drain"),
+					"{\"reason\":\"patch day\",\"force\":true}");
+			Assertions.assertThat(drain.status()).as(drain.body()).isEqualTo(200);
+			Locator drained = console.row("192.0.2.1:80");
+			assertThat(drained).containsText("by anonymous · patch day (together with its host)");
+			assertThat(drained.locator(".pill:not(.warn, .bad)")).hasText("draining");
+		}
+	}
+
+	private static void register(RunningApplication server, String json) {
+		Awaitility.await()
+			.atMost(Chromium.BOUND)
+			.until(() -> Http.post(server.uri("/api/v1/services/maps/instances"), json.replace('\'', '"')).is(201));
+	}
+
+}
