@@ -26,8 +26,7 @@ class ScriptErrorsIT {
 
 	private static final List<View> VIEWS = List.of(new View("overview", ".graph .service"),
 			new View("services", "svg.curve"), new View("services?q=127.0.0", "tr[data-instance]"),
-			new View("services/bikesvc", "tr[data-instance]"),
-			new View("services/bikesvc?tab=calls", ".calls li"),
+			new View("services/bikesvc", "tr[data-instance]"), new View("services/bikesvc?tab=calls", ".calls li"),
 			new View("services/bikesvc?tab=config", ":text('ride.price')"),
 			new View("services/billing?tab=locks", "tbody tr"), new View("services/bikesvc?tab=events", "ol.events"),
 			new View("services/bikesvc/127.0.0.1:8081", "tr.details"), new View("locks", "tbody tr"),
