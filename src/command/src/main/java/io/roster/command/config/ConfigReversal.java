@@ -114,9 +114,6 @@ final class ConfigReversal {
 		if (this.options.why != null) {
 			body.put("reason", this.options.why);
 		}
-		if (diff.json().isString("fingerprint")) {
-			body.put("fingerprint", diff.json().getString("fingerprint"));
-		}
 		List<ConfigEdit> shown = diff.edits(false);
 		diff.json()
 			.putAll(this.api.call("POST", this.path, body, Map.of())

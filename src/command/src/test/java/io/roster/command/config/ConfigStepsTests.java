@@ -197,15 +197,13 @@ class ConfigStepsTests {
 	}
 
 	@Test
-	void aRollbackToBeforeAStepConfirmsItsPreview() throws Exception {
-		this.server.answer("GET /config/shop/history/rollback?before=7",
-				PREVIEW.replace("'changes'", "'fingerprint':'f1','changes'"));
-		this.server.answer(ROLLBACK, 412, "{'detail':'changed since the preview'}");
+	void aRollbackToBeforeAStepNamesThatStep() throws Exception {
+		this.server.answer("GET /config/shop/history/rollback?before=7", PREVIEW);
+		this.server.answer(ROLLBACK, 412, "{'detail':'somebody is writing'}");
 		Run run = this.server.run("config", "rollback", "shop", "--before", "7");
-		run.assertFailed(1, "changed since the preview");
+		run.assertFailed(1, "somebody is writing");
 		assertThat(run.out()).startsWith("Rollback to before step 7 ");
-		assertThat(this.server.lastRequest().json())
-			.isEqualTo(Map.of("before", "7", "force", false, "fingerprint", "f1"));
+		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("before", "7", "force", false));
 	}
 
 	@Test
