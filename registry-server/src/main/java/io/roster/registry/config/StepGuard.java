@@ -2,6 +2,8 @@ package io.roster.registry.config;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
@@ -14,7 +16,7 @@ import org.apache.zookeeper.Op;
  * <p>
  * A transaction cannot check that a znode has no new child. So each step raises the
  * version of the history znode of its profile, and a guarded step checks these versions.
- * The first step of a profile raises the version of the root of all histories instead.
+ * The first step of a profile raises that of another profile of its application instead.
  */
 public final class StepGuard {
 
@@ -33,21 +35,26 @@ public final class StepGuard {
 	 * @param application the name of an application, without a profile
 	 */
 	public static StepGuard of(ConfigTree tree, String application) {
-		Snapshot records = tree.records();
-		List<Node> folders = new ArrayList<>(records.node(ConfigTree.HISTORY_ROOT).stream().toList());
-		for (Node folder : records.children(ConfigTree.HISTORY_ROOT)) {
-			if (PropertyKey.withoutProfile(folder.name()).equals(application)) {
-				folders.add(folder);
-			}
-		}
-		return new StepGuard(folders);
+		return new StepGuard(foldersOf(tree.records(), application));
 	}
 
-	/** Returns the operation with which a step in the context breaks earlier guards. */
-	static Op announceStep(Snapshot records, String context) {
-		String folder = ConfigTree.HISTORY_ROOT + "/" + context;
-		String path = records.children(folder).isEmpty() ? ConfigTree.HISTORY_ROOT : folder;
-		return Op.setData(path, new byte[0], Znodes.ANY_VERSION);
+	private static List<Node> foldersOf(Snapshot records, String application) {
+		return records.children(ConfigTree.HISTORY_ROOT)
+			.stream()
+			.filter((folder) -> PropertyKey.withoutProfile(folder.name()).equals(application))
+			.toList();
+	}
+
+	/**
+	 * Returns the operation with which a step in the context breaks earlier guards. The
+	 * first step of an application needs none, because no rollback can precede it.
+	 */
+	static Optional<Op> announceStep(Snapshot records, String context) {
+		Stream<String> others = foldersOf(records, PropertyKey.withoutProfile(context)).stream().map(Node::path);
+		return Stream.concat(Stream.of(ConfigTree.HISTORY_ROOT + "/" + context), others)
+			.filter((folder) -> !records.children(folder).isEmpty())
+			.findFirst()
+			.map((folder) -> Op.setData(folder, new byte[0], Znodes.ANY_VERSION));
 	}
 
 	/**

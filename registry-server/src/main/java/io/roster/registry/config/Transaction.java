@@ -51,7 +51,8 @@ final class Transaction {
 
 	private final Author author;
 
-	private final @Nullable Reversal reversal;
+	/** The mark, until an entry of the change log has it. A mark on each would cost space. */
+	private @Nullable Reversal reversal;
 
 	private final @Nullable String recordedReason;
 
@@ -87,7 +88,7 @@ final class Transaction {
 		edits.forEach(this::add);
 		this.guards.addAll(guard.toChecks(tree.records()));
 		for (String context : edits.stream().map((edit) -> edit.key().application()).distinct().toList()) {
-			this.guards.add(StepGuard.announceStep(tree.records(), context));
+			StepGuard.announceStep(tree.records(), context).ifPresent(this.guards::add);
 		}
 	}
 
@@ -152,6 +153,7 @@ final class Transaction {
 				edit.value(), this.author);
 		this.records.add((this.reversal != null) ? this.changes.toOperation(change, this.reversal)
 				: this.changes.toOperation(change));
+		this.reversal = null;
 		this.records.add(new ConfigRecord(this.author.by(), this.recordedReason, edit.value(), null, null)
 			.toCreateOperation(key, this.znodes));
 	}

@@ -1,8 +1,13 @@
 package io.roster.registry.shared.changes;
 
 import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -16,6 +21,7 @@ import jakarta.annotation.PreDestroy;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.data.Stat;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -74,8 +80,8 @@ public class ChangeLog {
 	}
 
 	/**
-	 * Returns the operation that records one part of an undo or a rollback, like
-	 * {@link #toOperation(ChangeLogEntry)}.
+	 * Returns the operation that records the first part of an undo or a rollback, like
+	 * {@link #toOperation(ChangeLogEntry)}. The mark counts for the whole transaction.
 	 * @param change the change of one property
 	 * @param reversal the mark of the step
 	 * @return the operation
@@ -98,7 +104,10 @@ public class ChangeLog {
 	 * loaded yet
 	 */
 	public Stream<ChangeView> latest() {
-		return this.journal.latest().stream().flatMap((node) -> parse(node).stream());
+		List<Node> records = this.journal.latest();
+		Map<Long, Reversal> marks = new HashMap<>();
+		records.forEach((node) -> addMark(node, marks));
+		return records.stream().flatMap((node) -> parse(node, marks.get(node.czxid())).stream());
 	}
 
 	/**
@@ -128,10 +137,22 @@ public class ChangeLog {
 	 * @return a subscription that stops the notifications when closed
 	 */
 	public Subscription subscribe(Runnable onLoaded, Consumer<ChangeView> listener) {
-		return this.journal.follow(onLoaded, (node) -> parse(node).ifPresent(listener));
+		Map<Long, Reversal> marks = new ConcurrentHashMap<>();
+		return this.journal.follow(onLoaded, (node) -> {
+			marks.keySet().retainAll(Set.of(node.czxid()));
+			addMark(node, marks);
+			parse(node, marks.get(node.czxid())).ifPresent(listener);
+		});
 	}
 
-	private Optional<ChangeView> parse(Node node) {
+	private static void addMark(Node node, Map<Long, Reversal> marksByTransaction) {
+		Reversal mark = Reversal.markIn(node.name());
+		if (mark != null) {
+			marksByTransaction.put(node.czxid(), mark);
+		}
+	}
+
+	private Optional<ChangeView> parse(Node node, @Nullable Reversal mark) {
 		byte[] data = node.data();
 		Stat stat = node.stat();
 		if (data == null || data.length == 0 || stat == null) {
@@ -139,7 +160,8 @@ public class ChangeLog {
 		}
 		try {
 			ChangeLogEntry change = this.json.readValue(data, ChangeLogEntry.class);
-			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change, node.name()));
+			return Optional.of(ChangeView.of(node.czxid(), Instant.ofEpochMilli(stat.getCtime()), change,
+					HostChangeId.valueIn(node.name()), mark));
 		}
 		catch (JacksonException ex) {
 			log.debug("{} does not contain a valid change record", node.path(), ex);

@@ -35,10 +35,11 @@ public record ChangeView(
 				example = "3f9a1c07be52") @Nullable String hostChange,
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal) {
 
-	static ChangeView of(long revision, Instant at, ChangeLogEntry change, String recordName) {
+	static ChangeView of(long revision, Instant at, ChangeLogEntry change, @Nullable String hostChange,
+			@Nullable Reversal reversal) {
 		return new ChangeView(Long.toString(revision), at, change.area(), change.action(), change.path(), change.name(),
 				change.detail(), change.endpoint(), change.registration(), change.before(), change.value(), change.by(),
-				change.reason(), HostChangeId.valueIn(recordName), Reversal.markIn(recordName));
+				change.reason(), hostChange, reversal);
 	}
 
 }

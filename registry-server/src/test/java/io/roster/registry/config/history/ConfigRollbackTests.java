@@ -146,6 +146,19 @@ class ConfigRollbackTests extends AbstractServerTests {
 	}
 
 	@Test
+	void theFirstStepOfAnotherApplicationDoesNotStopARollback(@Autowired Reversals reversals) throws Exception {
+		Reversal target = Reversal.rollbackTo(step("quiet", "a=1", "b=1"));
+		step("quiet", "a=2", "b=2");
+		StepGuard guard = reversals.readGuard("quiet").get();
+		ReversalPlan plan = reversals.planRollback("quiet", target).get();
+		step("newcomer", "c=1");
+		reversals.write("quiet", plan, new Author("ann", null), target, guard).get();
+		assertThat(values("quiet")).isEqualTo(Map.of("a", "1", "b", "1"));
+		assertThat(this.api.json("/api/v1/changes?limit=2").get("changes")).hasSize(2)
+			.allMatch((change) -> change.at("/reversal/step").asString().equals(target.step()));
+	}
+
+	@Test
 	void valuesWithoutAStepComeBackFromBeforeTheFirstStep() throws Exception {
 		this.nodes.write("/config/moved/a", "1");
 		this.nodes.write("/config/moved/b", "1");
