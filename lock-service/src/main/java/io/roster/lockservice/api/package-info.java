@@ -48,7 +48,7 @@
  * nodes ahead of its own are gone. Then {@code ReplicaState} wakes the lease, and
  * {@code grant} matches. If this replica has granted the previous lease and receives its
  * release, this can happen before ZooKeeper has committed the deletion.
- * {@code LeaseDriver.handOverIfReleased} explains why that is safe. If the time passes
+ * {@code LeaseDriver.handOverIfReleased} performs this hand-over. If the time passes
  * first, {@code endWait} answers that the lease is still waiting.</li>
  * </ol>
  */

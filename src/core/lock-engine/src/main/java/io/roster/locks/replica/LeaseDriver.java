@@ -299,48 +299,8 @@ final class LeaseDriver {
 	}
 
 	/**
-	 * Passes a released lock to the next node before the delete has committed. Does
-	 * nothing unless the step releases a lease that this replica has granted, the
-	 * {@code handToHand} option is enabled, and this replica is connected and in sync.
-	 * <p>
-	 * The node stops counting here as soon as its delete has been passed to the store. If
-	 * the next waiter is waiting at this replica, it is granted the lock immediately, so
-	 * the throughput of a contended lock is not limited to one handover per commit.
-	 * <p>
-	 * Why that is safe: suppose that a node X is granted. All nodes in front of X were
-	 * created before X, so the queues, which have reached the creation of X, have seen
-	 * each of them. A node that is not counted has either been deleted or been released
-	 * by its client. A client that has sent its release no longer acts on the lease, and
-	 * may only repeat the release. Every client that is still active in front of X was
-	 * therefore counted, at this replica as at any other, and no new node can appear in
-	 * front of X. Each replica omits only its own releases. A replica that is unaware of
-	 * a release counts more nodes than there are active clients, so it grants later, but
-	 * not wrongly. This holds whether or not the delete ever arrives:
-	 * <ul>
-	 * <li>X is released at another replica before the delete has committed. That replica
-	 * still sees the first released node in front of the third node.
-	 * <li>This replica dies, and the delete is lost. Other replicas see X behind the
-	 * released node until its client repeats the release or the node expires. A renewal
-	 * of X with its token is answered as held regardless of its position. A renewal
-	 * without the token may be answered as waiting until then.
-	 * <li>A renewal of the released node overtakes the delete. For this reason the delete
-	 * accepts any version.
-	 * <li>The delete is refused, or its reply is lost. The node immediately counts again,
-	 * and blocks the nodes behind it until another delete is sent.
-	 * </ul>
-	 * Only a release causes a handover. An expiry may find that its node has been
-	 * renewed. When an operator removes a node, or this replica deletes one after a
-	 * refusal, no client has promised to stop using it. Nothing is handed over without a
-	 * healthy connection.
-	 * <p>
-	 * The client of X may have sent the same acquire to another replica before. That
-	 * replica still sees the released node in front of X. It answers that X is waiting,
-	 * and cannot delete X, because a call only deletes a node that no other call has
-	 * written to.
-	 * <p>
-	 * The {@link HandOverRules} give X a higher token than the released lease had.
-	 * Replicas up to 0.1.0-preview.5 do not follow those rules, so a lease that only
-	 * another replica has granted is not handed over.
+	 * Passes a released lock on before the delete has committed, which is safe for the
+	 * reasons in "The hand-over" in {@code src/docs/explanation/design.md}.
 	 */
 	private void handOverIfReleased(TrackedLease lease, Step.StoreStep step) {
 		if (!(step instanceof Step.Delete delete) || delete.reason() != Step.Reason.RELEASED) {
