@@ -1,4 +1,4 @@
-# For an instance that is started by hand beside the demo: the database of the demo's instances.
+# Use this profile to start another instance by hand. It shares the database of the running demo.
 spring:
   datasource:
     url: jdbc:h2:file:~/.roster/demo/run/bikes;AUTO_SERVER=TRUE;WRITE_DELAY=0

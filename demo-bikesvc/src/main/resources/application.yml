@@ -1,39 +1,39 @@
 server:
   port: 8790
-  # Nobody is asked for credentials, so nobody else may connect.
+  # The demo has no authentication, so it accepts only local connections.
   address: 127.0.0.1
 spring:
   application:
     name: bikesvc
   config:
-    # What stands in /config/bikesvc goes before what stands here, and may change.
+    # Reads properties from /config/bikesvc in ZooKeeper. They override this file, and can change at run time.
     import: "optional:zookeeper:"
   lifecycle:
-    # A rental that holds its lock may end before the process does.
+    # At shutdown, requests in progress get this time to finish and release their locks.
     timeout-per-shutdown-phase: 8s
   threads:
     virtual:
       enabled: true
   cloud:
     loadbalancer:
-      # The lists of Roster are in memory, and Spring Cloud warns about its default cache.
+      # Roster already keeps the instances in memory. Spring Cloud's default cache would only log a warning.
       cache:
         enabled: false
     zookeeper:
       connect-string: 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183
       session-timeout: 10s
-      # How long the start waits for each context of the import above where no ensemble answers.
+      # If ZooKeeper is unreachable at startup, the import above waits this long for each path that it reads.
       connection-timeout: 3s
       discovery:
-        # Loopback is where it listens.
+        # Registers the address on which the server listens.
         instance-host: ${server.address}
   datasource:
     url: jdbc:h2:mem:bikes;DB_CLOSE_DELAY=-1
     username: sa
     hikari:
-      # Nobody rents while waiting for a connection: the lock comes first.
+      # A small pool is enough: a rental takes a connection only after it has acquired its lock.
       maximum-pool-size: 8
-      # Milliseconds: longer than it takes to open a file that a killed process had open.
+      # In milliseconds. H2 needs several seconds to open a database file that a killed process was using.
       connection-timeout: 20000
   sql:
     init:
@@ -44,14 +44,14 @@ spring:
       enabled: true
 roster:
   ssl:
-    # A half-written renewal must not replace a working key.
+    # Rejects a PEM key that does not match its certificate, as when only one of the two files has been renewed.
     verify-all-bundles: true
   locks:
     client:
       urls: http://127.0.0.1:8770
-      # How long a bike is locked by an instance that died.
+      # If an instance dies, its locks expire after this time.
       ttl: 10s
-      # How long a rental goes on while no replica answers.
+      # How long a request for a lock is retried while the lock service is unreachable.
       patience: 5s
 ride:
   price: "2.50"

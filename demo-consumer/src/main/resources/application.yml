@@ -1,6 +1,6 @@
 server:
   port: 8780
-  # Nobody is asked for credentials, so nobody else may connect.
+  # The demo has no authentication, so it accepts only local connections.
   address: 127.0.0.1
 spring:
   application:
@@ -13,33 +13,34 @@ spring:
   http:
     clients:
       connect-timeout: 1s
-      # When the instance of bikesvc that serves the database stops, requests wait until another one has opened it.
-      # That can take several seconds, and bikesvc waits for up to 20.
+      # One instance of bikesvc serves the demo's H2 database. If it stops, another instance takes over.
+      # bikesvc waits up to 20 s for that, so this timeout must be longer.
       read-timeout: 25s
   cloud:
     loadbalancer:
-      # The lists of Roster are in memory, and Spring Cloud warns about its default cache.
+      # Roster already keeps the instances in memory. Spring Cloud's default cache would only log a warning.
       cache:
         enabled: false
       retry:
-        # When the database moves, a query in progress can end with 503, at each instance. A sick instance answers 500.
+        # Retries 503, which any instance can return while another one takes over the database.
+        # The status 500 of a faulty instance is not retried.
         retryable-status-codes: 503
         max-retries-on-next-service-instance: 2
     zookeeper:
       connect-string: 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183
       session-timeout: 10s
       discovery:
-        # It finds others, and nobody looks for it.
+        # This application only calls services, so it does not register itself.
         register: false
   mvc:
     problemdetails:
       enabled: true
 roster:
   ssl:
-    # A half-written renewal must not replace a working key.
+    # Rejects a PEM key that does not match its certificate, as when only one of the two files has been renewed.
     verify-all-bundles: true
   discovery:
-    # The page shows them before the first ride.
+    # Reads the instances of bikesvc at startup, so that the web page can list them before the first call.
     services: bikesvc
 management:
   endpoints:
