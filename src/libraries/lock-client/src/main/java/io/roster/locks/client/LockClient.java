@@ -29,8 +29,11 @@ import org.slf4j.LoggerFactory;
  *
  * <pre>{@code
  * LockClient locks = LockClient.builder().url(URI.create("http://127.0.0.1:8770")).owner("billing-1").build();
- * try (HeldLock lock = locks.acquire("invoice-42")) {
- *     invoices.write(invoice, lock.fencingToken());
+ *
+ * void pay(String invoice) throws InterruptedException {
+ *     try (HeldLock lock = locks.acquire(invoice)) {
+ *         write(invoice, lock.fencingToken());
+ *     }
  * }
  * }</pre>
  *
