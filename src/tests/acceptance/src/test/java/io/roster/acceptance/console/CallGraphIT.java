@@ -46,7 +46,10 @@ class CallGraphIT {
 		assertThat(boxes(console)).hasCount(7);
 		assertThat(console.main().locator(".graph .call:has(.sign) title")).hasText(new String[] {
 				"consumer calls bikesvc: called instance ejected", "gateway calls bikesvc: called instance ejected" });
-		console.text("bikesvc 127.0.0.1:8082 is up, but fails: status 500 for").press("Enter");
+		attention(console).locator("li")
+			.filter(new Locator.FilterOptions().setHasText("bikesvc 127.0.0.1:8082 is up, but fails: status 500 for"))
+			.locator("a")
+			.press("Enter");
 		assertThat(console.row(":8082")).containsText("ejected by 3 of 3");
 		assertThat(console.row(":8081")).containsText("no ejection reported");
 		console.tab("Calls").click();
