@@ -51,7 +51,9 @@ final class Transaction {
 
 	private final Author author;
 
-	/** The mark, until an entry of the change log has it. A mark on each would cost space. */
+	/**
+	 * The mark, until an entry of the change log has it. A mark on each would cost space.
+	 */
 	private @Nullable Reversal reversal;
 
 	private final @Nullable String recordedReason;

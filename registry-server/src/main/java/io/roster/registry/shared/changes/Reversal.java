@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * The mark of a step that is an undo or a rollback.
  * <p>
  * Released servers ignore a record with an unknown field. So a history record has the
- * mark in front of its reason, and its first entry in the change log has it in its name. The
- * mark begins with a blank, which no caller's reason does. An undo without a reason has
- * no blank, as in the releases.
+ * mark in front of its reason, and its first entry in the change log has it in its name.
+ * The mark begins with a blank, which no caller's reason does. An undo without a reason
+ * has no blank, as in the releases.
  * <p>
  * A rollback to before a step brings back the values after the preceding transaction, and
  * {@code step} names that transaction. So a client that ignores {@code before} is not led
