@@ -55,9 +55,9 @@ final class OwnNodesWatch extends Watch {
 	 */
 	private volatile long handledAnnouncements;
 
-	OwnNodesWatch(String root, ZooKeeper handle, WatchContext context, Owner owner, Supplier<String> chroot,
+	OwnNodesWatch(String root, ZooKeeper handle, WatchContext context, MirrorCallbacks mirror, Supplier<String> chroot,
 			Announcements announcements) {
-		super(root, handle, context, owner);
+		super(root, handle, context, mirror);
 		this.chroot = chroot;
 		this.announcements = announcements;
 	}

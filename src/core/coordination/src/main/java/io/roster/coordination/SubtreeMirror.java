@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * the time the event thread processes a response, the mirror and its listeners have seen
  * all earlier events. Other threads hold the lock only briefly.
  */
-final class SubtreeMirror implements Mirror, Watch.Owner {
+final class SubtreeMirror implements Mirror, Watch.MirrorCallbacks {
 
 	private static final Logger logger = LoggerFactory.getLogger(SubtreeMirror.class);
 

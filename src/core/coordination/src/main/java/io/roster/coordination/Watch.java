@@ -56,22 +56,22 @@ abstract class Watch implements WatchRequests.Sender {
 
 	private final Elections elections;
 
-	private final Owner owner;
+	private final MirrorCallbacks mirror;
 
 	/** Closing a mirror ends its watch without the lock. */
 	private final AtomicReference<State> state = new AtomicReference<>(State.SETTING_WATCH);
 
 	private @Nullable SubtreeReader reader;
 
-	Watch(String root, ZooKeeper handle, WatchContext context, Owner owner) {
+	Watch(String root, ZooKeeper handle, WatchContext context, MirrorCallbacks mirror) {
 		this.root = root;
 		this.handle = handle;
 		this.context = context;
 		this.content = context.content();
 		this.lastContact = context.lastContact();
 		this.elections = context.elections();
-		this.owner = owner;
-		this.watcher = owner.watcherFor(handle);
+		this.mirror = mirror;
+		this.watcher = mirror.watcherFor(handle);
 		this.requests = new WatchRequests(handle, this.lastContact, this);
 	}
 
@@ -123,7 +123,7 @@ abstract class Watch implements WatchRequests.Sender {
 	 * Publishes the result of the first read. The listeners find this watch in sync.
 	 */
 	protected final void enterSync(Collection<Node> nodes, long zxid, Set<String> parts) {
-		this.owner.onSynced();
+		this.mirror.onSynced();
 		this.content.publishSynced(this.handle, nodes, zxid, parts,
 				() -> this.state.compareAndSet(State.READING, State.IN_SYNC));
 	}
@@ -244,7 +244,7 @@ abstract class Watch implements WatchRequests.Sender {
 
 	@Override
 	public final void runUnlessEnded(Runnable step) {
-		this.owner.runLocked(this, () -> {
+		this.mirror.runLocked(this, () -> {
 			if (!hasEnded()) {
 				step.run();
 			}
@@ -253,11 +253,11 @@ abstract class Watch implements WatchRequests.Sender {
 
 	@Override
 	public final void fail(Code code) {
-		this.owner.onFailed(this, code);
+		this.mirror.onFailed(this, code);
 	}
 
 	protected final void restart(String reason) {
-		this.owner.onEventsMissed(this, reason);
+		this.mirror.onEventsMissed(this, reason);
 	}
 
 	/**
@@ -334,7 +334,7 @@ abstract class Watch implements WatchRequests.Sender {
 	/**
 	 * What a watch needs from its mirror.
 	 */
-	interface Owner {
+	interface MirrorCallbacks {
 
 		/**
 		 * Returns the watcher that passes the handle's events to the current watch.
@@ -342,8 +342,8 @@ abstract class Watch implements WatchRequests.Sender {
 		Watcher watcherFor(ZooKeeper handle);
 
 		/**
-		 * Runs a step under the mirror's lock. If the step throws an exception, the owner
-		 * ends the watch.
+		 * Runs a step under the mirror's lock. If the step throws an exception, the
+		 * mirror ends the watch.
 		 */
 		void runLocked(Watch source, Runnable step);
 
@@ -353,12 +353,12 @@ abstract class Watch implements WatchRequests.Sender {
 		void onSynced();
 
 		/**
-		 * Reports a lost connection or a failed request. The owner ends the watch.
+		 * Reports a lost connection or a failed request. The mirror ends the watch.
 		 */
 		void onFailed(Watch source, Code code);
 
 		/**
-		 * Reports that events may have been missed. The owner ends the watch.
+		 * Reports that events may have been missed. The mirror ends the watch.
 		 */
 		void onEventsMissed(Watch source, String reason);
 
