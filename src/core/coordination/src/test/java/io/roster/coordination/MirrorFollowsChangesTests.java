@@ -106,13 +106,16 @@ class MirrorFollowsChangesTests {
 		awaitRevision(mirror, stat("/c").getCzxid());
 		List<String> words = awaitWords("+" + this.root + "/c");
 		String a = this.root + "/a";
-		if (data && words.size() < 5) {
-			// Reads that came after the deletion find no node: it was never seen.
-			assertThat(words).startsWith("+" + a).endsWith("+" + this.root + "/c");
+		String c = this.root + "/c";
+		List<String> all = List.of("+" + a, "+" + a + "/b", "~" + a + "/b", "-" + a + "/b", "+" + c);
+		if (data) {
+			// The read of a new node may find its later data, or no node at all.
+			List<String> withoutUpdate = List.of("+" + a, "+" + a + "/b", "-" + a + "/b", "+" + c);
+			List<String> withoutNode = List.of("+" + a, "+" + c);
+			assertThat(List.of(all, withoutUpdate, withoutNode)).contains(words);
 		}
 		else {
-			assertThat(words).containsExactly("+" + a, "+" + a + "/b", "~" + a + "/b", "-" + a + "/b",
-					"+" + this.root + "/c");
+			assertThat(words).isEqualTo(all);
 		}
 		assertThat(mirror.snapshot().children(this.root)).extracting(Node::name).containsExactly("a", "c");
 		assertThat(this.recorder.all(MirrorEvent.Changed.class))
