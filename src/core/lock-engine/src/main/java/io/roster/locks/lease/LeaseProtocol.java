@@ -60,34 +60,77 @@ import org.jspecify.annotations.Nullable;
  */
 public final class LeaseProtocol {
 
+	/**
+	 * The rules, in the order in which they are tried. These orders are essential:
+	 * <ul>
+	 * <li>failTimedOut is first, so that a lost reply cannot delay a request without a
+	 * limit. awaitReplyOrResync is second, because every later rule assumes that no store
+	 * request is in flight.
+	 * <li>readOwner precedes the rules that compare a request with the lease.
+	 * refuseOtherPrincipals precedes release and renew, so that nobody ends or extends
+	 * the lease of another principal. Only endForOperator may.
+	 * <li>release precedes renew and grant, so that a lease with a pending release is not
+	 * granted.
+	 * <li>answerRemoved precedes create, which would bring a removed lease back. create
+	 * precedes answerAbsent, which would answer an acquire as gone.
+	 * <li>awaitOtherReplicas and listNames precede the answers that report a holder or
+	 * its token.
+	 * <li>refuseOtherTokenOrMode precedes renew, because a refused call changes nothing.
+	 * renew precedes grant, because a holder counts its time from its own call.
+	 * <li>deleteIncomplete, answerRevoked, refuseUnsafeQueue and refuseWrongKind precede
+	 * grant, because each finds a reason why the first place is not enough.
+	 * <li>grant precedes refuseToWait and endWait, so that a call without time to wait
+	 * still gets a free lock.
+	 * <li>expire is last, so that a pending renewal is written first.
+	 * </ul>
+	 */
+	// @formatter:off
 	private static final List<Function<RuleInput, @Nullable Step>> RULES = List.of(
 			// One store request at a time
-			LeaseProtocol::failTimedOut, LeaseProtocol::awaitReplyOrResync,
+			LeaseProtocol::failTimedOut,
+			LeaseProtocol::awaitReplyOrResync,
 			// Ownership of the lease
-			OwnershipRules::deleteYounger, withNodes(OwnershipRules::readOwner), ReleaseRules::endForOperator,
-			withNodes(OwnershipRules::refuseOtherLocks), withNodes(OwnershipRules::refuseOtherPrincipals),
+			OwnershipRules::deleteYounger,
+			withNodes(OwnershipRules::readOwner),
+			ReleaseRules::endForOperator,
+			withNodes(OwnershipRules::refuseOtherLocks),
+			withNodes(OwnershipRules::refuseOtherPrincipals),
 			withNodes(AcquireRules::refuseOtherMode),
 			// Releases and refused requests
-			AcquireRules::answerRefused, withNodes(ReleaseRules::release), withNodes(AcquireRules::deleteRefused),
+			AcquireRules::answerRefused,
+			withNodes(ReleaseRules::release),
+			withNodes(AcquireRules::deleteRefused),
 			ReleaseRules::answerRelease,
 			// The configuration of the locks
 			AcquireRules::readLocks,
 			// The lease has no nodes
-			AcquireRules::answerRemoved, AcquireRules::create, RenewalRules::answerAbsent,
+			AcquireRules::answerRemoved,
+			AcquireRules::create,
+			RenewalRules::answerAbsent,
 			// The lease has nodes
-			withNodes(HandOverRules::awaitOtherReplicas), withNodes(RenewalRules::listNames),
-			withNodes(RenewalRules::find), withNodes(OwnershipRules::deleteIncomplete),
-			withNodes(KindRules::recreateAsOtherKind), withNodes(RenewalRules::refuseOtherTokenOrMode),
-			withNodes(RenewalRules::answerRenewed), withNodes(RenewalRules::renew),
-			withNodes(AcquireRules::answerRevoked), withNodes(AcquireRules::listNames),
-			withNodes(AcquireRules::refuseUnsafeQueue), withNodes(KindRules::refuseWrongKind),
+			withNodes(HandOverRules::awaitOtherReplicas),
+			withNodes(RenewalRules::listNames),
+			withNodes(RenewalRules::find),
+			withNodes(OwnershipRules::deleteIncomplete),
+			withNodes(KindRules::recreateAsOtherKind),
+			withNodes(RenewalRules::refuseOtherTokenOrMode),
+			withNodes(RenewalRules::answerRenewed),
+			withNodes(RenewalRules::renew),
+			withNodes(AcquireRules::answerRevoked),
+			withNodes(AcquireRules::listNames),
+			withNodes(AcquireRules::refuseUnsafeQueue),
+			withNodes(KindRules::refuseWrongKind),
 			// An acquire holds its locks, or waits for them
-			withNodes(AcquireRules::grant), withNodes(AcquireRules::refuseToWait), withNodes(AcquireRules::beginWait),
-			withNodes(AcquireRules::endWait), withNodes(AcquireRules::keepWaiting),
+			withNodes(AcquireRules::grant),
+			withNodes(AcquireRules::refuseToWait),
+			withNodes(AcquireRules::beginWait),
+			withNodes(AcquireRules::endWait),
+			withNodes(AcquireRules::keepWaiting),
 			// Read nodes that others have written, even while an acquire is waiting
 			ExpiryRules::readOutdated,
 			// The lease is no longer renewed
 			ExpiryRules::expire);
+	// @formatter:on
 
 	private LeaseProtocol() {
 	}
