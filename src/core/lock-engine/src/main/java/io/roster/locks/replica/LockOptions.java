@@ -14,9 +14,9 @@ import org.apache.zookeeper.common.PathUtils;
  * fails as unavailable
  * @param limits the limits for requests
  * @param handToHand whether a lock that is released at this replica is granted to the
- * next waiter at this replica before the ensemble has committed the release, so that
- * handovers are not limited by the ensemble's writes. This is safe, and can be disabled
- * for troubleshooting
+ * next waiter at this replica before the ensemble has committed the release, so that this
+ * hand-over is not limited by the ensemble's writes. Must be disabled if the machine's
+ * clock can stand still, because a fencing token could then fall
  * @param writesTogether whether writes that arrive while others are in flight are batched
  * into one transaction. This is safe, and can be disabled for troubleshooting
  */
