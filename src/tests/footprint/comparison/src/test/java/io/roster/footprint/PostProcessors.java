@@ -25,7 +25,7 @@ final class PostProcessors {
 	/** Run only with OpenFeign, a gateway or the configuration in ZooKeeper. */
 	static final List<String> OF_OPTIONAL_FEATURES = List.of("FailoverFeignClient.Replacement",
 			"FailoverProxyExchange.Replacement", "FailoverWebSocketClient.Replacement", "CacheLanes", "BeanUses",
-			"ConfigUpdates", "BootstrapLocator.Replacement", "GatewayRouteLocator.Replacement");
+			"ConfigUpdates", "BootstrapLocator.Replacement", "BootstrapOfTest", "GatewayRouteLocator.Replacement");
 
 	static final List<String> OF_THE_ENVIRONMENT = List.of("DefaultsEnvironmentPostProcessor",
 			"PlainEnvironmentPostProcessor", "ConfigImportReader");
