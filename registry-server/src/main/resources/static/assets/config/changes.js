@@ -172,3 +172,23 @@ export function renderStepKey({ profile, key }) {
   const badge = html` <span class="pill">${t('config.step.profile', { profile })}</span>`;
   return html`<code>${breakable(key)}</code>${profile ? badge : nothing}`;
 }
+
+/**
+ * Renders changes under one heading for each effect.
+ * @param groups [{effect, heading, items}], where the items are rendered list entries
+ */
+export function renderChangeGroups(groups) {
+  const renderGroup = ({ effect, heading, items }) =>
+    html`<section class=${effect}>
+      <h3>${heading}</h3>
+      <ul>
+        ${items}
+      </ul>
+    </section>`;
+  // The later headings of a long list are out of sight.
+  const summary = html`<p><strong>${groups.map(({ heading }) => heading).join(' · ')}</strong></p>`;
+  return html`${groups.length > 1 ? summary : nothing}
+    <div class="undo" role="group" aria-label=${t('diff.label')} tabindex="0">
+      ${groups.map(renderGroup)}
+    </div>`;
+}

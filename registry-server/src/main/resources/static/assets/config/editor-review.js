@@ -5,7 +5,7 @@ import { t, formatTime } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField } from '../dialog.js';
 import { renderDiffLines } from '../shared/diff.js';
-import { byKey, renderStepKey, writerName } from './changes.js';
+import { byKey, renderChangeGroups, renderStepKey, writerName } from './changes.js';
 import { fitsIntoText, parseText } from './editor-text.js';
 
 const TIMEOUT_MS = 20_000;
@@ -80,20 +80,12 @@ function renderChanges(changes) {
     return html`<p>${t('editor.same')}</p>`;
   }
   const byEffect = Map.groupBy(changes, ({ effect }) => effect);
-  const effects = EFFECTS.filter((effect) => byEffect.has(effect));
-  const describe = (effect) => t('editor.effect.' + effect, { count: byEffect.get(effect).length });
-  const renderGroup = (effect) =>
-    html`<section class=${effect}>
-      <h3>${describe(effect)}</h3>
-      <ul>
-        ${byEffect.get(effect).map(renderChange)}
-      </ul>
-    </section>`;
-  const summary = html`<p><strong>${effects.map(describe).join(' · ')}</strong></p>`;
-  return html`${effects.length > 1 ? summary : nothing}
-    <div class="undo" role="group" aria-label=${t('diff.label')} tabindex="0">
-      ${effects.map(renderGroup)}
-    </div>`;
+  const groups = EFFECTS.filter((effect) => byEffect.has(effect)).map((effect) => ({
+    effect,
+    heading: t('editor.effect.' + effect, { count: byEffect.get(effect).length }),
+    items: byEffect.get(effect).map(renderChange),
+  }));
+  return renderChangeGroups(groups);
 }
 
 /** Returns the first keys as a list for a sentence. */

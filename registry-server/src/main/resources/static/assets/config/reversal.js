@@ -5,7 +5,7 @@ import { t, formatTime } from '../i18n.js';
 import { ApiError, callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField } from '../dialog.js';
 import { renderDiffLines } from '../shared/diff.js';
-import { byKey, renderStepKey, writerName } from './changes.js';
+import { byKey, renderChangeGroups, renderStepKey, writerName } from './changes.js';
 
 /** The problems that have a translation, besides those with a cause. */
 const PROBLEMS = ['no-such-step', 'config-changed', 'deletes-most-values', 'too-large-for-zookeeper'];
@@ -86,24 +86,13 @@ export function renderOutcome(action, { version, changes }) {
 }
 
 function renderPreview(changes) {
-  const byEffect = Map.groupBy(changes.toSorted(byKey), effectOf);
-  const count = (effect) => byEffect.get(effect).length;
+  const groups = [...Map.groupBy(changes.toSorted(byKey), effectOf)].map(([effect, members]) => ({
+    effect,
+    heading: t('config.undo.' + effect, { count: members.length }),
+    items: members.map(renderChange),
+  }));
   // Small groups come first, so that hundreds of changed values do not hide one deletion.
-  const effects = [...byEffect.keys()].sort((a, b) => count(a) - count(b));
-  const describe = (effect) => t('config.undo.' + effect, { count: count(effect) });
-  const renderGroup = (effect) =>
-    html`<section>
-      <h3>${describe(effect)}</h3>
-      <ul>
-        ${byEffect.get(effect).map(renderChange)}
-      </ul>
-    </section>`;
-  // The later headings of a long list are out of sight.
-  const summary = html`<p><strong>${effects.map(describe).join(' · ')}</strong></p>`;
-  return html`${effects.length > 1 ? summary : nothing}
-    <div class="undo" role="group" aria-label=${t('diff.label')} tabindex="0">
-      ${effects.map(renderGroup)}
-    </div>`;
+  return renderChangeGroups(groups.sort((a, b) => a.items.length - b.items.length));
 }
 
 function renderWarnings(action, { application, step, changes, stored, deletesMost }) {
