@@ -20,7 +20,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * An installation grows from one machine to three, and then suffers one random fault
  * after the other, under load. After each fault, all machines must serve again, with
  * every acknowledged write and the same data, and the fencing tokens must have risen. The
- * status must be quiet again.
+ * status must be quiet again. A machine with foreign data must not join, and its log must
+ * name the remedy.
  */
 @Tag("faults")
 class MachineFaultsIT {
