@@ -508,7 +508,9 @@ class LockClientTests {
 			pass(Duration.ofSeconds(4));
 			holds("7").answer(exchange);
 		}, RELEASED);
-		HeldLock held = frozenClient().acquire("a", AcquireOptions.defaults().withTtl(Duration.ofSeconds(10)));
+		// A renewal would be due at once, and would move the deadline.
+		AcquireOptions options = AcquireOptions.defaults().withTtl(Duration.ofSeconds(10)).withoutRenewal();
+		HeldLock held = frozenClient().acquire("a", options);
 		assertThat(held.remaining()).isEqualTo(Duration.ofMillis(5_900));
 		pass(Duration.ofMillis(5_899));
 		assertThat(held.isHeld()).isTrue();
