@@ -87,12 +87,12 @@ class HalfBrokenReplicaIT {
 		instances.remove(0).stop(0);
 		await().until(() -> countUp(first) == COUNT - 1);
 		resolveInstancesTo(broken.port(), HEALTHY);
-		awaitQuiet(replicas);
+		awaitOnlyOneFailedInstance(replicas);
 
 		resolveInstancesTo(broken.port(), REFUSING);
 		await().until(() -> isNamed(broken, first) && countUp(first) == COUNT - 1);
 		resolveInstancesTo(broken.port(), HEALTHY);
-		awaitQuiet(replicas);
+		awaitOnlyOneFailedInstance(replicas);
 
 		instances.forEach((instance) -> instance.stop(0));
 		await().failFast(() -> !Http.get(first.uri("/api/v1/checks")).json().path("unreachable").isEmpty())
@@ -204,6 +204,19 @@ class HalfBrokenReplicaIT {
 	private void awaitQuiet(List<RunningApplication> replicas) {
 		for (RunningApplication replica : replicas) {
 			await().untilAsserted(() -> assertThat(status(replica).output()).contains("All is well."));
+		}
+	}
+
+	private void awaitOnlyOneFailedInstance(List<RunningApplication> replicas) {
+		for (RunningApplication replica : replicas) {
+			await().untilAsserted(() -> {
+				InstalledCommand.Answer status = status(replica);
+				assertThat(status.output().lines()).filteredOn((line) -> line.startsWith("!"))
+					.singleElement()
+					.asString()
+					.contains("1 of " + COUNT + " instances fails its health check");
+				assertThat(status.code()).as(status.output()).isZero();
+			});
 		}
 	}
 
