@@ -83,6 +83,7 @@ class LeaseCallsTests {
 	 * both calls change something.
 	 */
 	@Test
+	@Tag("slow")
 	void springMvcAnswersTheSame() {
 		assertThat(answers("own-way", "*/*")).hasSize(12).isEqualTo(answers("mvc-way", "application/*"));
 	}
@@ -333,6 +334,7 @@ class LeaseCallsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLeaseEndsAfterTheTimeInItsLastRenewal() {
 		replica.acquire(this.lock, this.first, "10m", "0s");
 		String renew = Replica.lease(this.lock, this.first) + "/renew";

@@ -23,6 +23,7 @@ import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.retry.RetryOneTime;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import tools.jackson.databind.JsonNode;
@@ -67,6 +68,7 @@ class SharedQueueTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void restAndCuratorClientsExcludeEachOtherAndTokensGrow() throws Exception {
 		CriticalSection section = new CriticalSection();
 		List<Long> tokens = new CopyOnWriteArrayList<>();

@@ -158,6 +158,7 @@ class ShedLockTests {
 
 	/** Such as at a deployment. */
 	@Test
+	@Tag("slow")
 	void lockOfAClosedClientIsFreeAfterLockAtLeastFor() {
 		lock(this.here, LONG, Duration.ofSeconds(2)).orElseThrow().unlock();
 		this.client.close();

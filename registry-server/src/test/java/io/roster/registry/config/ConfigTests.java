@@ -277,6 +277,7 @@ class ConfigTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aValueThatInstancesRefuseSaysHowManyAndWhy() throws Exception {
 		put("refusing", "ride.price", "3,20");
 		put("refusing", "ride.seats", "2");

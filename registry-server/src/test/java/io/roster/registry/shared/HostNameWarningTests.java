@@ -1,9 +1,11 @@
 package io.roster.registry.shared;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("slow")
 class HostNameWarningTests {
 
 	@Test

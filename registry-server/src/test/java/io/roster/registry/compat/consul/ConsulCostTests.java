@@ -27,6 +27,7 @@ import io.roster.registry.instances.registration.HealthCheck;
 import org.apache.zookeeper.CreateMode;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -41,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** An answer reads what it is about, and not all that is registered. */
+@Tag("slow")
 class ConsulCostTests {
 
 	private static final LocalEnsemble ensemble = LocalEnsemble.start(1);

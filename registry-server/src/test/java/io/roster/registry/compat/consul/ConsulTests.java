@@ -33,6 +33,7 @@ class ConsulTests extends AbstractServerTests {
 	private static final Duration BOUND = Duration.ofSeconds(30);
 
 	@Test
+	@Tag("slow")
 	void aServiceWithATtlIsKeptByItsClient() throws Exception {
 		register("""
 				{"ID":"co-kept-1","Name":"co-kept","Address":"127.0.0.1","Port":9414,"Tags":["v1","blue"],

@@ -24,6 +24,7 @@ import static org.awaitility.Awaitility.await;
  * Who uses a value, by the reports of instances. In the JSON, {@code '} stands for
  * {@code "}.
  */
+@Tag("slow")
 @TestPropertySource(properties = "test.own=config-usage")
 class ConfigUsageTests extends AbstractServerTests {
 
@@ -165,7 +166,6 @@ class ConfigUsageTests extends AbstractServerTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void tenThousandReportsGiveAShortAnswerAndFewEvents() throws Exception {
 		long version = put("application,crowd", "zone");
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {

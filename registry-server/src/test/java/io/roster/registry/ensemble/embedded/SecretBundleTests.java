@@ -38,6 +38,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
+@Tag("slow")
 class SecretBundleTests {
 
 	private static final List<String> HOSTS = List.of("roster-1.example.com", "192.0.2.1", "2001:db8::1");
@@ -125,7 +126,6 @@ class SecretBundleTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void eachStepOfAReplacementTrustsTheStepsBesideIt() throws Exception {
 		String next = random();
 		List<SslBundle> steps = List.of(bundle(this.secret), bundle(this.secret, next), bundle(next, this.secret),

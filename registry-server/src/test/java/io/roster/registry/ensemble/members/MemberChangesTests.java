@@ -14,6 +14,7 @@ import io.roster.ensemble.status.MemberStatus;
 import io.roster.ensemble.status.MemberStatus.Role;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** What a replica has seen, and what all replicas know. */
+@Tag("slow")
 class MemberChangesTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -7,12 +7,14 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.MirrorOptions;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.status.MemberStatus.Role;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+@Tag("slow")
 class MemberReportsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

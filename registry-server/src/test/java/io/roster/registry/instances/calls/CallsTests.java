@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Reports of calls, from the znode to the API, the stream and the meter. */
+@Tag("slow")
 @TestPropertySource(properties = "test.own=calls")
 class CallsTests extends AbstractServerTests {
 
@@ -63,7 +64,6 @@ class CallsTests extends AbstractServerTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aFailingServiceHasAMeterEvenWithoutInstances() throws Exception {
 		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/e"));
 		String report = """
@@ -82,7 +82,6 @@ class CallsTests extends AbstractServerTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anOversizedReportIsNotKept(@Autowired ReportNodes reports) throws Exception {
 		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/d"));
 		String path = "/roster/reports/d/large";

@@ -11,6 +11,7 @@ import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -72,6 +73,7 @@ class ServiceFindingsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aServiceWhoseInstancesHaveDiedKeepsItsMeterUntilItIsBack() throws Exception {
 		register("basket", "1s");
 		register("basket@anna", "1s");

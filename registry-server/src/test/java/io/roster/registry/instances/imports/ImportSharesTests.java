@@ -10,6 +10,7 @@ import io.roster.ensemble.LocalEnsemble;
 import io.roster.registry.instances.imports.ImportProperties.Registry;
 import io.roster.registry.instances.replicas.JoinedReplica;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -18,6 +19,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Two replicas whose imports may differ. */
+@Tag("slow")
 class ImportSharesTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

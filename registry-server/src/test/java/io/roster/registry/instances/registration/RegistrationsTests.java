@@ -263,6 +263,7 @@ class RegistrationsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRegistrationRejectsOtherPrincipalsAndExpiresWithoutHeartbeats() throws Exception {
 		RegistrationKey key = key("silent");
 		ClientRegistration said = new ClientRegistration("silent", InstanceData.at("127.0.0.1", 9001),

@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Timeout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Reads whose first server is silent. No attempt opens a connection. */
+@Tag("slow")
 @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ServerFailoverTests {
 
@@ -37,7 +38,6 @@ class ServerFailoverTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void slowServerStillAnswersIfTheNextFails() {
 		String answer = this.servers.read((url) -> {
 			if (url.equals(FIRST)) {

@@ -25,6 +25,7 @@ import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -135,6 +136,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNodeThatIsUnreadableAfterAReconnectKeepsItsLastKnownState() throws Exception {
 		ensure(roster, "/part/kept/child");
 		ensure(roster, "/part/other");
@@ -177,6 +179,7 @@ class ClosedEnsembleTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNewSessionIsAuthenticatedAgain() throws Exception {
 		ensure(roster, "/again");
 		try (Coordination own = connect(ZnodeAccess.as(APPS));

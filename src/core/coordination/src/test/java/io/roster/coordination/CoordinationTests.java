@@ -12,6 +12,7 @@ import org.apache.curator.framework.imps.CuratorFrameworkState;
 import org.apache.zookeeper.ZooDefs;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 
@@ -64,6 +65,7 @@ class CoordinationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void closingOnADeadConnectionIsOk() throws Exception {
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString())) {
 			Coordination coordination = connect(proxy.connectString());
@@ -99,6 +101,7 @@ class CoordinationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void awaitConnectedReturnsFalseWithoutAServer() throws Exception {
 		try (Coordination coordination = connect(RefusingPort.address())) {
 			assertThat(coordination.awaitConnected(Duration.ofMillis(200))).isFalse();
@@ -128,6 +131,7 @@ class CoordinationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void lossAndReturnAreLoggedOnceEach() throws Exception {
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
 				LogLines log = LogLines.of(Coordination.class);

@@ -19,6 +19,7 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -83,6 +84,7 @@ class MirrorCaughtUpTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void caughtUpCompletesWhileTheConnectionIsLost() throws Exception {
 		try (LocalEnsemble lost = LocalEnsemble.start(1);
 				Coordination coordination = Coordination.connect(lost.connectString(), Duration.ofSeconds(10))) {

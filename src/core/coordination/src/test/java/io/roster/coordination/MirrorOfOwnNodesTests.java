@@ -12,6 +12,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -160,6 +161,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void receivesNoEventsForNodesOfOtherSessions() throws Exception {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		Mirror mirror = own();
@@ -182,6 +184,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aMissingRootDoesNotMakeTheMirrorStale() throws Exception {
 		Mirror mirror = own();
 		Expect.soon(() -> assertThat(mirror.stale()).isFalse());
@@ -191,6 +194,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aChrootIsNotPartOfThePaths() throws Exception {
 		this.others.ensurePath("/below" + this.root).get(30, TimeUnit.SECONDS);
 		try (Coordination below = Coordination.connect(ensemble.connectString() + "/below", Duration.ofSeconds(10))) {
@@ -212,6 +216,7 @@ class MirrorOfOwnNodesTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void isReadAgainAfterAReconnect() throws Exception {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		String path = createOwn("n");

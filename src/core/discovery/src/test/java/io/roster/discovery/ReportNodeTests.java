@@ -46,6 +46,7 @@ class ReportNodeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReportMovesToItsBucketWhenRegistryServerIsUpgraded() throws Exception {
 		publish(new ReportNode(this.client, null), "calls");
 		publish(new ReportNode(this.client, "/old"), "values");
@@ -96,6 +97,7 @@ class ReportNodeTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReportThatWasMadeReadOnlyIsReplaced() throws Exception {
 		createBuckets();
 		ReportNode node = new ReportNode(this.client, null);

@@ -98,6 +98,7 @@ class MemberSupervisorTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSingleMachineStartsWithAndWithoutItsList() throws Exception {
 		this.machines.startWithListOfOne();
 		this.machines.write(1, "/first");

@@ -48,6 +48,7 @@ class PurgeTimerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void filesAboveTheLimitArePurgedBeforeTheIntervalEnds() throws Exception {
 		try (EmbeddedMember member = new EmbeddedMember(this.config);
 				PurgeTimer timer = new PurgeTimer(1, this.storage, 1024, OFTEN)) {

@@ -3,6 +3,7 @@ package io.roster.testing;
 import java.time.Duration;
 
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.annotation.Autowired;
@@ -57,6 +58,7 @@ class EmbeddedRosterTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSecondApplicationJoinsByTheConnectStringOfTheFirst() {
 		String connectString = this.environment.getRequiredProperty("spring.cloud.zookeeper.connect-string");
 		try (ConfigurableApplicationContext second = new SpringApplicationBuilder(BikesApplication.class).run(
@@ -72,6 +74,7 @@ class EmbeddedRosterTests {
 	class AnotherContext {
 
 		@Test
+		@Tag("slow")
 		void secondContextDoesNotDiscoverTheFirstApplication(@Autowired DiscoveryClient others) {
 			await().atMost(BOUND).untilAsserted(() -> assertThat(others.getServices()).containsExactly("trips"));
 		}

@@ -102,6 +102,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFailedAttemptIsRepeatedOnItsInstanceOnly() {
 		fire(start(START), "retried");
 		assertThat(this.runs).hasValue(2);
@@ -110,6 +111,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anInterruptDuringTheClaimKeepsTheInterruptFlag() {
 		var instance = start(START);
 		fire(instance, "cron");
@@ -129,6 +131,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPublisherRunsOnceForEachOccurrence() {
 		for (var instance : List.of(start(START), start(START))) {
 			for (int i = 1; i <= 2; i++) {
@@ -143,6 +146,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aChangedCronCountsAtOnce() {
 		fire(start(START.minusSeconds(1), "cron=0 0 0 * * *"), "cron");
 		fire(start(START, "cron=*/2 * * * * *"), "cron");
@@ -150,6 +154,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRefreshedBeanRunsByItsNewCronOnARealScheduler() {
 		try (var instance = new AnnotationConfigApplicationContext()) {
 			TestPropertyValues.of("roster.locks.client.urls=" + this.urls, "job=" + this.name, "cron=@yearly")
@@ -195,6 +200,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLaneLeavesTheTasksToOthers() {
 		var laptop = start(START, "roster.lane=anna");
 		fire(laptop, "delegate");

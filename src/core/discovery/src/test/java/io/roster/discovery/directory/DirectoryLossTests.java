@@ -155,6 +155,7 @@ class DirectoryLossTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void listenersAreNotifiedOnceOfEachStalenessChange() {
 		Queue<Boolean> told = new ConcurrentLinkedQueue<>();
 		this.directory.subscribeToStaleness((stale) -> {

@@ -221,6 +221,7 @@ class DirectorySnapshotTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anUnwritableFileIsLoggedOnceAndDoesNotAffectTheLists() throws Exception {
 		Files.writeString(this.folder.resolve("below"), "a file where the folder should be");
 		java.util.concurrent.atomic.AtomicLong clock = new java.util.concurrent.atomic.AtomicLong();

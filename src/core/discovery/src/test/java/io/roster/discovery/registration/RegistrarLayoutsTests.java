@@ -137,6 +137,7 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void deletedZnodesAreRecreatedInBothLayouts() throws Exception {
 		register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		long before = this.stranger.checkExists().forPath(path("one")).getCzxid();
@@ -253,6 +254,7 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDuplicateOrInvalidInstanceIdIsRejected() throws Exception {
 		Registration registration = register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		RegistrationOptions same = RegistrationOptions.defaults().withInstanceId("one");

@@ -119,6 +119,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anOverrideInOneLayoutIsCopiedToTheOther() throws Exception {
 		InstanceData drained = UP.withStatus(InstanceStatus.DRAINING).withMetadata(Map.of("weight", "0"));
 		set(drained);
@@ -128,6 +129,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aStatusThatIsEndedInOneLayoutDoesNotComeBackFromTheOther() throws Exception {
 		InstanceData out = UP.withStatus(InstanceStatus.OUT_OF_SERVICE);
 		this.registration.status(InstanceStatus.OUT_OF_SERVICE).get(30, TimeUnit.SECONDS);
@@ -145,6 +147,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aNewSessionCarriesTheOperatorsStatusOn() throws Exception {
 		InstanceData out = UP.withStatus(InstanceStatus.OUT_OF_SERVICE);
 		set(out);
@@ -174,6 +177,7 @@ class RegistrarOverrideTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void foreignDataInTheZnodeIsOverwritten() throws Exception {
 		for (String garbage : new String[] { "by hand", "127.0.0.1:8790", "{\"id\":\"another\"}", "" }) {
 			int version = operator.checkExists().forPath(node()).getVersion();

@@ -105,6 +105,7 @@ class RegistrarTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theRootOfTheEnsembleMayHaveTheInstances() {
 		this.root = "/";
 		String service = "at-the-root-" + this.follows;
@@ -192,6 +193,7 @@ class RegistrarTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anInstanceWithDataOfTheMaximumSizeCanDeregister() throws Exception {
 		InstanceData small = InstanceData.at("127.0.0.1", 8790).withMetadata(Map.of("pad", ""));
 		int room = InstanceFormat.LARGEST - InstanceFormat.write("bikesvc", "full", Instant.now(), small).length;
@@ -204,6 +206,7 @@ class RegistrarTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void deregisteringAtOnceLeavesNothingBehind() throws Exception {
 		List<Registration> registrations = IntStream.range(0, 20)
 			.mapToObj((i) -> this.application.registrar.register("bikesvc", InstanceData.at("127.0.0.1", 1 + i)))
@@ -216,6 +219,7 @@ class RegistrarTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void closingTheRegistrarDeregistersAllAndMayBeRepeated() throws Exception {
 		this.application.register("bikesvc", 1);
 		this.application.register("carsvc", 2);
@@ -236,6 +240,7 @@ class RegistrarTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSessionClosedFromOutsideIsFollowedByOneNewNode() throws Exception {
 		Registration registration = this.application.register("bikesvc", 8790);
 		List<Optional<String>> ids = new CopyOnWriteArrayList<>();
@@ -427,6 +432,7 @@ class RegistrarTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aStatusChangeFailsAfterTheRegistrarIsClosed() {
 		Registration registration = this.application.register("bikesvc", 1);
 		this.application.registrar.close();

@@ -9,11 +9,13 @@ import java.time.Duration;
 import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.admission.Greeting.Activity;
 import io.roster.ensemble.status.ServerEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+@Tag("slow")
 class PeerContactTests {
 
 	private static final Greeting GREETING = new Greeting(1, Activity.RUNS, Content.ENSEMBLE, 7);

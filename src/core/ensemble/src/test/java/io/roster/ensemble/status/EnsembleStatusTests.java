@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+@Tag("slow")
 class EnsembleStatusTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(5);
@@ -77,7 +78,6 @@ class EnsembleStatusTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aMemberThatNeverAnswersDelaysNothingBeyondTheBound() throws Exception {
 		try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
 			MemberAddress dead = new MemberAddress("127.0.0.1", silent.getLocalPort());

@@ -2,12 +2,14 @@ package io.roster.http.openapi;
 
 import java.util.List;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+@Tag("slow")
 class OpenApiLintTests {
 
 	private static final String NAME = "{'type':'string','example':'bikesvc'}";

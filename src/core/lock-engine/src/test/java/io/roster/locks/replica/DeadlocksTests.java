@@ -58,6 +58,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void eachReplicaLogsADeadlockAndItsEndOnce() throws Exception {
 		acquire(this.a, "ann", this.lock).join();
 		acquire(this.b, "ben", OTHER).join();
@@ -166,6 +167,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void waiterWithARecreatedNodeIsRefusedInACycleThatAnotherOwnerHasClosed() throws Exception {
 		TestReplica.get(this.b.locks.acquire(holding("ann", this.lock)));
 		TestReplica.get(this.b.locks.acquire(holding("ben", OTHER)));

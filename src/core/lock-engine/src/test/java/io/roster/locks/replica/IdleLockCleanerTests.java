@@ -24,6 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What becomes of the znodes of locks that nobody uses, on a member that looks for empty
  * containers all the time and deletes them slowly.
  */
+@Tag("slow")
 class IdleLockCleanerTests extends AbstractReplicasTests {
 
 	private static final String INTERVAL = "znode.container.checkIntervalMs";
@@ -99,7 +100,6 @@ class IdleLockCleanerTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void ofManyIdleLocksTheOldestAreRemovedAtOnce() throws Exception {
 		List<CompletableFuture<?>> used = new ArrayList<>();
 		for (int i = 0; i < IdleLockCleaner.MAX_IDLE_LOCKS + 100; i++) {

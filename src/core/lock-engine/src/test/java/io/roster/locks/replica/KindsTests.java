@@ -16,6 +16,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.contract.Results;
 import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -283,6 +284,7 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void permitsThatAReplicaHasMissedGrantItsWaiterAfterTheResync() throws Exception {
 		TestReplica.get(this.b.locks.declare(this.lock, LockKind.SEMAPHORE, 1));
 		this.b.held(this.lock, this.other);
@@ -296,6 +298,7 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDeclarationWhoseAnswerIsLostIsUnavailable() throws Exception {
 		this.a.link.hold(Link.SYNC);
 		this.a.link.takeRequests();

@@ -10,12 +10,14 @@ import io.roster.locks.ReleaseResult;
 import io.roster.locks.contract.Results;
 import io.roster.locks.queue.LockQueue;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 /** A call leaves no place behind if its client has done with the lease before. */
+@Tag("slow")
 class LateCallsTests extends AbstractReplicasTests {
 
 	private final UUID lease = UUID.randomUUID();

@@ -33,6 +33,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Locks near the end of their sequence numbers, on a server whose counters the tests
  * advance as months of use would.
  */
+@Tag("slow")
 @SuppressWarnings("NullAway.Init")
 class SequenceCountersTests {
 
@@ -97,7 +98,6 @@ class SequenceCountersTests {
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
 	@ValueSource(booleans = { false, true })
 	void aNewReplicaDrainsAnExhaustedLockWhoseHolderHasALowNumber(boolean isDeclared) throws Exception {
 		if (isDeclared) {

@@ -151,6 +151,7 @@ class WatchesTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLossOfTheConnectionIsFollowedByASnapshot() throws Exception {
 		List<QueueEvent> events = new CopyOnWriteArrayList<>();
 		try (Subscription watch = this.a.locks.watch(this.lock, null, events::add)) {

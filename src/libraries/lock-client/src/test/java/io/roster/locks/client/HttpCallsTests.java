@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 
 import com.sun.net.httpserver.HttpExchange;
 import io.roster.ensemble.TcpProxy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -74,6 +75,7 @@ class HttpCallsTests {
 
 	/** The patience does not suffice to try each pooled connection. */
 	@Test
+	@Tag("slow")
 	void oneTimeoutDiscardsAllPooledConnections() throws InterruptedException {
 		int pooled = 30;
 		CountDownLatch arrived = new CountDownLatch(pooled);

@@ -14,6 +14,7 @@ import io.roster.locks.client.ScriptedReplica.Step;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -123,6 +124,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void leaderWhoseListenerFailsReleasesTheLockAndRejoins() {
 		this.whenGranted = (leadership) -> {
 			if (leadership.fencingToken() == 7) {
@@ -136,6 +138,7 @@ class LeaderElectionTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void refusedCandidateRetries() {
 		election(answers(403, "{\"detail\":\"not yours\"}"), holds("9"), RELEASED).start();
 		awaitGranted(1);
@@ -144,6 +147,7 @@ class LeaderElectionTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "an error", "no token" })
+	@Tag("slow")
 	void candidateRetriesAfterItsTokenSupplierFails(String fault) {
 		AtomicInteger asked = new AtomicInteger();
 		this.token = () -> {

@@ -2,6 +2,7 @@ package io.roster.locks.spring;
 
 import java.util.concurrent.CompletableFuture;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.beans.factory.DisposableBean;
@@ -15,6 +16,7 @@ import org.springframework.context.support.GenericApplicationContext;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A start that fails for another reason gets no further error from the lock client. */
+@Tag("slow")
 class FailedStartTests {
 
 	@Test

@@ -25,6 +25,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.AutoConfigurations;
@@ -170,6 +171,7 @@ class LockClientAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void healthIsUpUntilTheServiceDoesNotAnswer() {
 		this.runner
 			.withPropertyValues("roster.locks.client.urls=http://" + RefusingPort.address(),

@@ -254,6 +254,7 @@ class RegistrationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aStoppingApplicationLeavesTheListsBeforeItStopsToAnswer() {
 		ConfigurableApplicationContext context = TestApplication.start(ensemble, "leaving",
 				"roster.discovery.drain-grace=6s");
