@@ -16,6 +16,7 @@ import io.roster.http.openapi.ReleasedLines;
 import io.roster.lockservice.Replica.Answer;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -29,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * What operators and tools ask the lock service.
  */
+@Tag("slow")
 class OperationsTests {
 
 	private static LocalEnsemble ensemble;

@@ -2,6 +2,7 @@ package io.roster.registry;
 
 import java.net.http.HttpResponse;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -9,6 +10,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Requests as axios, curl and web pages send them. */
+@Tag("slow")
 class RequestStylesTests extends AbstractRegistryTests {
 
 	private static final String FORM = "application/x-www-form-urlencoded";

@@ -34,6 +34,7 @@ import org.springframework.test.context.TestPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Checks the moves from Config Server and from Nacos with applications that start. */
+@Tag("slow")
 @TestPropertySource(properties = "test.own=services-and-config-repository")
 class ConfigRepositoryTests extends AbstractServerTests {
 
@@ -64,7 +65,6 @@ class ConfigRepositoryTests extends AbstractServerTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = ';', value = { "''", "dev", "test", "dev,canary", "default,canary" })
-	@Tag("slow")
 	void theFilesOfAnApplicationMeanTheSameAsInConfigServer(String profiles, @TempDir Path folder) throws Exception {
 		Map<String, String> files = Map.of("orders.yaml", "a: yaml\nb: yaml", "orders.properties", "b=properties",
 				"orders.yml", "\ufeffa: yml\r\nb: yml" + ON_PROFILE + "default\nc: 1\nd: 1" + ON_PROFILE
@@ -120,7 +120,6 @@ class ConfigRepositoryTests extends AbstractServerTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aPropertyThatSelectsFilesGetsAWarning() throws Exception {
 		assertThat(diff("groups", Map.of("groups.yml", "spring.profiles.include: [db]"), false).body())
 			.contains("selects no files or profiles");

@@ -31,6 +31,7 @@ import org.springframework.test.context.TestPropertySource;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+@Tag("slow")
 @TestPropertySource(properties = "test.own=znodes")
 class ZnodesTests extends AbstractServerTests {
 
@@ -119,7 +120,6 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aMegabyteFitsAndNoMore() throws Exception {
 		char[] much = new char[1_047_000];
 		Arrays.fill(much, 'x');

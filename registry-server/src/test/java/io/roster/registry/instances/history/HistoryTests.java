@@ -66,6 +66,7 @@ class HistoryTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theInstancesOfAClosedSessionAreRecordedAsExpired() throws Exception {
 		this.nodes.add("ended", 9001);
 		this.nodes.add("ended", 9002);
@@ -75,6 +76,7 @@ class HistoryTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aQueryAfterARevisionReturnsTheLaterEvents() throws Exception {
 		this.nodes.add("resumed", 9001);
 		this.nodes.add("resumed", 9002);
@@ -89,6 +91,7 @@ class HistoryTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void subscribersReceiveNewEvents() throws Exception {
 		List<HistoryEvent> told = new java.util.concurrent.CopyOnWriteArrayList<>();
 		try (var subscription = this.instanceHistory.subscribe(told::add)) {

@@ -45,6 +45,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Clients that choose their own ids, at two replicas.
  */
+@Tag("slow")
 class RegistrationsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
@@ -186,7 +187,6 @@ class RegistrationsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anOperatorsEditsOutliveTheInstanceUntilItsClientDeregisters() throws Exception {
 		RegistrationKey key = new RegistrationKey("eureka", "", "paused");
 		ClientRegistration paused = new ClientRegistration("paused", InstanceData.at("127.0.0.1", 9001),
@@ -263,7 +263,6 @@ class RegistrationsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aRegistrationRejectsOtherPrincipalsAndExpiresWithoutHeartbeats() throws Exception {
 		RegistrationKey key = key("silent");
 		ClientRegistration said = new ClientRegistration("silent", InstanceData.at("127.0.0.1", 9001),
@@ -284,7 +283,6 @@ class RegistrationsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void anOperatorsMetadataOutlivesTheInstance() throws Exception {
 		RegistrationKey key = key("paused");
 		ClientRegistration said = new ClientRegistration("paused", InstanceData.at("127.0.0.1", 9001),
@@ -299,7 +297,6 @@ class RegistrationsTests {
 
 	/** So do operators with ZooKeeper's command line, and replicas of Roster 0.1.0. */
 	@Test
-	@Tag("slow")
 	void directEditsOfTheZnodeOutliveTheInstance() throws Exception {
 		RegistrationKey key = key("by-hand");
 		ClientRegistration said = new ClientRegistration("by-hand", InstanceData.at("127.0.0.1", 9001),

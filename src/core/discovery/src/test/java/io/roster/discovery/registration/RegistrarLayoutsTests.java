@@ -54,6 +54,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * Registration in both layouts.
  */
+@Tag("slow")
 class RegistrarLayoutsTests {
 
 	private static final InstanceData DATA = InstanceData.at("127.0.0.1", 8790);
@@ -137,7 +138,6 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void deletedZnodesAreRecreatedInBothLayouts() throws Exception {
 		register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		long before = this.stranger.checkExists().forPath(path("one")).getCzxid();
@@ -153,7 +153,6 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aNewSessionRecreatesBothZnodesWithTheSameId() throws Exception {
 		register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		long before = this.stranger.checkExists().forPath(path("one")).getCzxid();
@@ -179,7 +178,6 @@ class RegistrarLayoutsTests {
 
 	/** By a mirror of the own nodes, which shows no node of an earlier process. */
 	@Test
-	@Tag("slow")
 	void inCuratorsLayoutAloneAnInstanceWaitsForItsNameAndComesBackUnderIt() throws Exception {
 		this.stranger.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(path("one"));
 		Mirror own = this.application.coordination.mirror(this.services, MirrorOptions.ownNodes());
@@ -207,7 +205,6 @@ class RegistrarLayoutsTests {
 	 * Two replicas with one id: the second one tries for as long as the first one runs.
 	 */
 	@Test
-	@Tag("slow")
 	void retriesForAnOccupiedIdShareOneWatcher() throws Exception {
 		this.stranger.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(path("one"));
 		List<Watcher> watchers = new CopyOnWriteArrayList<>();
@@ -254,7 +251,6 @@ class RegistrarLayoutsTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aDuplicateOrInvalidInstanceIdIsRejected() throws Exception {
 		Registration registration = register(RegistrationOptions.defaults().withInstanceId("one"), DATA);
 		RegistrationOptions same = RegistrationOptions.defaults().withInstanceId("one");

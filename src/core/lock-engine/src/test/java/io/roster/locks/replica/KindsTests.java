@@ -23,6 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 /** How a lease joins a lock whose kind changes, whoever lags. */
+@Tag("slow")
 class KindsTests extends AbstractReplicasTests {
 
 	private final UUID lease = UUID.randomUUID();
@@ -284,7 +285,6 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void permitsThatAReplicaHasMissedGrantItsWaiterAfterTheResync() throws Exception {
 		TestReplica.get(this.b.locks.declare(this.lock, LockKind.SEMAPHORE, 1));
 		this.b.held(this.lock, this.other);
@@ -298,7 +298,6 @@ class KindsTests extends AbstractReplicasTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void aDeclarationWhoseAnswerIsLostIsUnavailable() throws Exception {
 		this.a.link.hold(Link.SYNC);
 		this.a.link.takeRequests();

@@ -50,6 +50,7 @@ import static org.awaitility.Awaitility.await;
  * Which instance gets a request, with each of Spring Cloud's configurations of the load
  * balancer. The name of a service begins with its configuration.
  */
+@Tag("slow")
 @NullMarked
 @ExtendWith(OutputCaptureExtension.class)
 @SuppressWarnings("NullAway.Init") // the applications start once for all tests
@@ -96,7 +97,6 @@ class ChoiceOfInstanceTests {
 	}
 
 	@ParameterizedTest
-	@Tag("slow")
 	@FieldSource("CONFIGURATIONS")
 	void noCallFailsWhenThePreferredInstanceIsDead(String configuration) throws IOException {
 		String service = configuration + "-dead";
@@ -107,7 +107,6 @@ class ChoiceOfInstanceTests {
 
 	@ParameterizedTest
 	@FieldSource("CONFIGURATIONS")
-	@Tag("slow")
 	void fewCallsFailWhenThePreferredInstanceIsSick(String configuration) throws IOException {
 		String service = configuration + "-sick";
 		Server preferred = preferred(service);
@@ -136,7 +135,6 @@ class ChoiceOfInstanceTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void theLogTheEndpointAndAMetricNameTheEjectedInstance(CapturedOutput log) throws IOException {
 		Server sick = serve("bikes", Map.of());
 		serve("bikes", Map.of());
@@ -157,7 +155,6 @@ class ChoiceOfInstanceTests {
 	}
 
 	@Test
-	@Tag("slow")
 	void theSwitchTurnsEjectionsForFailuresOff() throws IOException {
 		serve("scooters", Map.of()).status = 500;
 		serve("scooters", Map.of());
