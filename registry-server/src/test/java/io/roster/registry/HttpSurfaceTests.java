@@ -19,6 +19,7 @@ import io.roster.http.openapi.OpenApiLint;
 import io.roster.http.openapi.ReleasedLines;
 import io.roster.http.problem.ProblemCatalog;
 import io.roster.registry.ensemble.members.ElectionsTests;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -33,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+@Tag("slow")
 class HttpSurfaceTests extends AbstractRegistryTests {
 
 	@ParameterizedTest

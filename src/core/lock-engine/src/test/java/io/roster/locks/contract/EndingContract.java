@@ -10,6 +10,7 @@ import io.roster.locks.Lease;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
 import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +43,7 @@ public abstract class EndingContract extends LockContract {
 	}
 
 	@Test
+	@Tag("slow")
 	void aRevokedLeaseEndsWhenItWouldHaveEndedHoweverOftenItIsRevoked() throws Exception {
 		held(locks().acquire(exclusive(this.holder, Duration.ofSeconds(3), Duration.ZERO)));
 		CompletableFuture<AcquireResult> next = locks().acquire(exclusive(this.waiter, BOUND));

@@ -16,6 +16,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.Place;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -220,6 +221,7 @@ public abstract class LeaseContract extends LockContract {
 	}
 
 	@Test
+	@Tag("slow")
 	void waiterWithAnOpenCallOutlivesItsTtlAndAnAbandonedWaiterExpires() throws Exception {
 		UUID first = UUID.randomUUID();
 		held(locks().acquire(exclusive(first, Duration.ZERO)));

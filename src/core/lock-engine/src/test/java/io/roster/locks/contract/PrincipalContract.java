@@ -17,6 +17,7 @@ import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -82,6 +83,7 @@ public abstract class PrincipalContract extends LockContract {
 	}
 
 	@Test
+	@Tag("slow")
 	void waiterKeepsItsPlaceWhenAnotherPrincipalUsesItsLeaseId() throws Exception {
 		held(locks().acquire(exclusive(UUID.randomUUID(), Duration.ZERO).by(OWNER)));
 		CompletableFuture<AcquireResult> mine = locks().acquire(mine(Duration.ofSeconds(2)));

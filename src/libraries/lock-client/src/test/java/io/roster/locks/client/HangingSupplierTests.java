@@ -8,6 +8,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static io.roster.locks.client.ScriptedReplica.holds;
@@ -15,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** Tests with a token supplier that hangs on all threads but that of the test. */
+@Tag("slow")
 class HangingSupplierTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

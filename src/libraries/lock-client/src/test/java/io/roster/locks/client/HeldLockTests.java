@@ -14,6 +14,7 @@ import io.roster.locks.client.LostLock.Reason;
 import io.roster.locks.client.ScriptedReplica.Step;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -57,6 +58,7 @@ class HeldLockTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void isRenewedInTheBackgroundForAsLongAsItIsHeld() throws InterruptedException {
 		ScriptedReplica replica = replica(holds("7"));
 		HeldLock held = client().acquire("a");
@@ -242,6 +244,7 @@ class HeldLockTests {
 
 	/** The process may end then. */
 	@Test
+	@Tag("slow")
 	void closingTheClientWaitsForReleasesOfOtherThreads() throws Exception {
 		CountDownLatch begun = new CountDownLatch(1);
 		CountDownLatch free = new CountDownLatch(1);

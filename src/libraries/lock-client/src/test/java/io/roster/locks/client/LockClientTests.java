@@ -423,6 +423,7 @@ class LockClientTests {
 
 	/** Threads that have begun the calls may stay for a moment, and do nothing. */
 	@Test
+	@Tag("slow")
 	void waitsOverHttpNeedNoThreads() {
 		CountDownLatch free = new CountDownLatch(1);
 		ScriptedReplica replica = replica((exchange) -> {
@@ -596,6 +597,7 @@ class LockClientTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aCallerWhoseFutureTimesOutLeavesTheQueue() {
 		CountDownLatch never = new CountDownLatch(1);
 		ScriptedReplica replica = replica((exchange) -> awaitQuietly(never), RELEASED);
