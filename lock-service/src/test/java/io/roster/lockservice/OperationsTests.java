@@ -30,7 +30,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 /**
  * What operators and tools ask the lock service.
  */
-@Tag("slow")
 class OperationsTests {
 
 	private static LocalEnsemble ensemble;
@@ -112,6 +111,7 @@ class OperationsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void openApiDocumentHasNoLintFindings() {
 		assertThat(OpenApiLint.findings(replica.get("/v3/api-docs").text())).isEmpty();
 	}
@@ -124,16 +124,19 @@ class OperationsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theReferencePageIsUpToDate() throws IOException {
 		HttpApiSection.verify("lock-service", replica.get("/v3/api-docs").text());
 	}
 
 	@Test
+	@Tag("slow")
 	void openApiDocumentIsCompatibleWithAllReleases() throws IOException {
 		ReleasedLines.verify("lock-service.txt", OpenApiLines.of(replica.get("/v3/api-docs").text()));
 	}
 
 	@Test
+	@Tag("slow")
 	void everyAnswerIsDescribedWithAnExample() {
 		JsonNode paths = replica.get("/v3/api-docs").json().path("paths");
 		for (JsonNode path : paths) {
@@ -150,6 +153,7 @@ class OperationsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theApiIsDescribedWithExamples() {
 		Answer document = replica.get("/v3/api-docs");
 		assertThat(document.status()).isEqualTo(200);

@@ -34,7 +34,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-@Tag("slow")
 class HttpSurfaceTests extends AbstractRegistryTests {
 
 	@ParameterizedTest
@@ -96,6 +95,7 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void describesItsApi() throws Exception {
 		JsonNode document = this.api.json("/v3/api-docs");
 		assertThat(document.get("paths").propertyNames()).contains("/api/v1/services", "/api/v1/services/{name}",
@@ -105,6 +105,7 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void itsDescriptionSatisfiesALinter() throws Exception {
 		assertThat(OpenApiLint.findings(this.api.get("/v3/api-docs").body())).isEmpty();
 	}
@@ -117,11 +118,13 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theReferencePageIsUpToDate() throws Exception {
 		HttpApiSection.verify("registry-server", this.api.get("/v3/api-docs").body());
 	}
 
 	@Test
+	@Tag("slow")
 	void theApiStaysCompatibleWithAllReleases() throws Exception {
 		ReleasedLines.verify("registry-server.txt", OpenApiLines.of(this.api.get("/v3/api-docs").body()));
 	}

@@ -23,7 +23,6 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 /**
  * A service that knows no credentials.
  */
-@Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
 class WithoutCredentialsTests {
 
@@ -46,6 +45,7 @@ class WithoutCredentialsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aPageOfASiteWhoseNameResolvesToThisMachineIsRefusedOnEachPort() throws Exception {
 		try (TestService service = TestService.start("management.server.port=0", "management.server.address=127.0.0.1",
 				"roster.access.allowed-hosts=roster.test,Other.test")) {
@@ -68,6 +68,7 @@ class WithoutCredentialsTests {
 
 	/** Without TLS, browsers send no Sec-Fetch-Site to a name such as an alias. */
 	@Test
+	@Tag("slow")
 	void aPageOfAnotherOriginChangesNothing() throws Exception {
 		try (TestService service = TestService.start("roster.access.allowed-hosts=roster.test")) {
 			String host = "Host: roster.test:8760";
