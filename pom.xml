@@ -539,7 +539,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Preference writes the generated parts of the manual. The same tests check them in each build. -->
+      <!-- ./mvnw -Preference writes the generated parts of the manual. The same tests check them with -Pslow. -->
       <id>reference</id>
       <properties>
         <test>HttpSurfaceTests#theReferencePage*,OperationsTests#theReferencePage*,PropertiesPageTests,ReferencePageTests,ResultsChartTests</test>
