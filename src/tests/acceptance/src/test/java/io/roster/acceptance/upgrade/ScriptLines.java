@@ -73,6 +73,8 @@ final class ScriptLines {
 			script.run(command);
 		}
 		script.loseALock();
+		script.claimATask();
+		script.failAHealthCheck();
 		server.kill();
 		for (String command : List.of("services", "status", "doctor")) {
 			script.add("roster " + command + " (no server)", roster.start(command));
@@ -111,6 +113,31 @@ final class ScriptLines {
 		finally {
 			holder.process().destroy();
 		}
+	}
+
+	private void claimATask() throws IOException, InterruptedException {
+		assertThat(StoredData.claimOwnTask(this.roster.build(), this.server, StoredData.DUE)).containsExactly(true);
+		Awaitility.await("the application of the claim")
+			.atMost(BOUND)
+			.until(() -> DataFolder.read(this.server, "/api/v1/locks/" + OwnClaimProgram.LOCK).has("application"));
+		add("roster locks --json (a task is claimed)", this.roster.start("locks", "--json"));
+	}
+
+	private void failAHealthCheck() throws IOException, InterruptedException {
+		Http.Answer registered = Http.put(this.server.uri("/v1/agent/service/register"), """
+				{"ID":"mail-1","Name":"mail","Address":"10.0.0.14","Port":2525,
+				"Check":{"CheckID":"mail-ttl","TTL":"1h","Status":"passing"}}""");
+		assertThat(registered.status()).as(registered.body()).isEqualTo(200);
+		Http.Answer failed = Http.put(this.server.uri("/v1/agent/check/fail/mail-ttl?note=full"), "");
+		assertThat(failed.status()).as(failed.body()).isEqualTo(200);
+		Awaitility.await("the reason in an event")
+			.atMost(BOUND)
+			.until(() -> DataFolder.read(this.server, "/api/v1/events").findValue("reason") != null);
+		Awaitility.await("the finding")
+			.atMost(BOUND)
+			.until(() -> DataFolder.read(this.server, "/api/v1/service-findings").toString().contains("\"mail\""));
+		add("roster events mail --json (a check fails)", this.roster.start("events", "mail", "--json"));
+		add("roster status --json (a service is down)", this.roster.start("status", "--json"));
 	}
 
 	private void add(String command, RosterCommand.Run run) throws IOException, InterruptedException {

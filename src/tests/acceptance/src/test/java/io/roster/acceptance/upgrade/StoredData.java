@@ -36,6 +36,8 @@ final class StoredData {
 
 	private static final String CALLS = "/api/v1/calls";
 
+	private static final String EVENTS = "/api/v1/events?limit=1000";
+
 	/** The lock with the claims of a scheduled task. */
 	static final String TASK = "task:Subscriptions.charge:5f0c7c2e";
 
@@ -48,9 +50,9 @@ final class StoredData {
 	private final RunningApplication server;
 
 	/** The calls whose answers show what is stored. */
-	private final List<String> reads = new ArrayList<>(List.of("/api/v1/services", "/api/v1/events?limit=1000",
-			"/api/v1/changes?limit=1000", "/api/v1/ensemble/elections", "/api/v1/config", "/api/v1/locks",
-			"/api/v1/audit?limit=1000", "/eureka/apps", "/v1/agent/services", "/v1/agent/checks"));
+	private final List<String> reads = new ArrayList<>(List.of("/api/v1/services", EVENTS, "/api/v1/changes?limit=1000",
+			"/api/v1/ensemble/elections", "/api/v1/config", "/api/v1/locks", "/api/v1/audit?limit=1000", "/eureka/apps",
+			"/v1/agent/services", "/v1/agent/checks"));
 
 	private StoredData(RunningApplication server) {
 		this.server = server;
@@ -78,10 +80,12 @@ final class StoredData {
 		data.writeDrainedHost();
 		data.writeLocks();
 		data.writeClaim(build);
+		data.writeOwnClaim(build);
 		data.writeTeam();
 		data.writeLanes();
 		data.writeReserves(new StoredData(west));
 		data.runApplications(build, connectString, folder, logs);
+		data.runUnhealthyApplication(build, connectString, folder, logs);
 		return data.reads;
 	}
 
@@ -138,6 +142,16 @@ final class StoredData {
 				"Check":{"CheckID":"mail-ttl","TTL":"24h","Status":"passing"}}""");
 		send("PUT", "/v1/agent/check/fail/mail-ttl?note=queue%20is%20full", "");
 		this.reads.addAll(List.of("/api/v1/services/mail", "/api/v1/status-reasons?service=mail"));
+		awaitEventWithReason("mail", "reported by the instance");
+	}
+
+	private void awaitEventWithReason(String service, String detail) {
+		Awaitility.await("the reason in an event of " + service)
+			.atMost(Duration.ofMinutes(1))
+			.until(() -> send("GET", EVENTS, "").path("events")
+				.valueStream()
+				.anyMatch((event) -> event.path("service").asString().equals(service)
+						&& event.at("/reason/detail").asString("").contains(detail)));
 	}
 
 	private void writeDrainedHost() {
@@ -243,15 +257,37 @@ final class StoredData {
 		this.reads.add("/api/v1/locks/" + TASK);
 	}
 
+	private void writeOwnClaim(Build build) throws IOException, InterruptedException {
+		assertThat(claimOwnTask(build, this.server, DUE)).as("the first claim of an own task").containsExactly(true);
+		String lock = "/api/v1/locks/" + OwnClaimProgram.LOCK;
+		Awaitility.await("the application of the claim")
+			.until(() -> DataFolder.read(this.server, lock).has("application"));
+		this.reads.add(lock);
+	}
+
 	/**
 	 * Claims occurrences of the task with the lock client of a build.
 	 * @return for each occurrence, whether the claim has won
 	 */
 	static List<Boolean> claim(Build build, RunningApplication server, Instant... occurrences)
 			throws IOException, InterruptedException {
-		List<String> arguments = new ArrayList<>(List.of(server.uri("").toString(), TASK));
+		return runClaims(build, ClaimProgram.class, List.of(server.uri("").toString(), TASK), occurrences);
+	}
+
+	/**
+	 * Claims occurrences of an application's own task with the lock client of a build.
+	 * @return for each occurrence, whether the claim has won
+	 */
+	static List<Boolean> claimOwnTask(Build build, RunningApplication server, Instant... occurrences)
+			throws IOException, InterruptedException {
+		return runClaims(build, OwnClaimProgram.class, List.of(server.uri("").toString()), occurrences);
+	}
+
+	private static List<Boolean> runClaims(Build build, Class<?> program, List<String> firstArguments,
+			Instant... occurrences) throws IOException, InterruptedException {
+		List<String> arguments = new ArrayList<>(firstArguments);
 		Stream.of(occurrences).map(Instant::toString).forEach(arguments::add);
-		return Build.run(build.root(), build.java(ClaimProgram.class, arguments).toArray(String[]::new))
+		return Build.run(build.root(), build.java(program, arguments).toArray(String[]::new))
 			.lines()
 			.filter((line) -> line.startsWith(ClaimProgram.RESULT))
 			.map((line) -> Boolean.valueOf(line.substring(ClaimProgram.RESULT.length())))
@@ -320,6 +356,26 @@ final class StoredData {
 			create("/services/bikesvc/" + id, "PERSISTENT", byService);
 		}
 		this.reads.addAll(List.of("/api/v1/services/bikesvc", CALLS));
+	}
+
+	/** Its metadata says since when it is not ready, and names the failing indicator. */
+	private void runUnhealthyApplication(Build build, String connectString, DataFolder folder, Path logs)
+			throws IOException {
+		String notReady;
+		try (RunningApplication uploads = RunningApplication.launchJar(build.jar("demo-consumer"), FreePorts.next(),
+				logs,
+				folder.properties("spring.cloud.zookeeper.connect-string=" + connectString,
+						"spring.application.name=uploads", "spring.cloud.zookeeper.discovery.register=true",
+						"management.endpoint.health.group.readiness.include=readinessState,diskSpace",
+						"management.health.diskspace.threshold=1000000TB"))) {
+			awaitEventWithReason("uploads", "diskSpace");
+			notReady = data(instances("uploads").get(0).path("path").asString());
+			assertThat(notReady).contains("instance_status_at", "instance_status_reason", "diskSpace");
+			uploads.stop();
+		}
+		Awaitility.await("the deregistration").until(() -> instances("uploads").isEmpty());
+		create("/servers/uploads", "PERSISTENT_SEQUENTIAL", notReady);
+		this.reads.addAll(List.of("/api/v1/services/uploads", "/api/v1/status-reasons?service=uploads"));
 	}
 
 	private void callUntilFailuresAreReported(RunningApplication consumer) {

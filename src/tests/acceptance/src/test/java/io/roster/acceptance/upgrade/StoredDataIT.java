@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -59,6 +60,9 @@ class StoredDataIT {
 			if (data.readAnswers().has("/api/v1/locks/" + StoredData.TASK)) {
 				aClaimedOccurrenceIsSkippedAndTheNextOneRuns(server);
 			}
+			if (data.readAnswers().has("/api/v1/locks/" + OwnClaimProgram.LOCK)) {
+				anApplicationFindsTheClaimOfItsOwnTask(server);
+			}
 			if (data.readAnswers().has(TEAMS)) {
 				theTeamIsRemoved(server);
 			}
@@ -104,6 +108,11 @@ class StoredDataIT {
 	private static void aClaimedOccurrenceIsSkippedAndTheNextOneRuns(RunningApplication server) throws Exception {
 		assertThat(StoredData.claim(Build.present(), server, StoredData.DUE, StoredData.DUE.plus(Duration.ofDays(1))))
 			.containsExactly(false, true);
+	}
+
+	private static void anApplicationFindsTheClaimOfItsOwnTask(RunningApplication server) throws Exception {
+		Instant next = StoredData.DUE.plus(Duration.ofDays(1));
+		assertThat(StoredData.claimOwnTask(Build.present(), server, StoredData.DUE, next)).containsExactly(false, true);
 	}
 
 	/** The removal needs the stored passwords of the team. */
