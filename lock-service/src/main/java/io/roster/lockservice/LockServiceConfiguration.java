@@ -4,6 +4,7 @@ import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
+import io.roster.coordination.handle.KnownAddressFactory;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.StreamProperties;
 import io.roster.locks.api.LockProblem;
@@ -12,6 +13,7 @@ import io.roster.lockservice.problem.LockProblemType;
 import org.apache.curator.framework.CuratorFramework;
 
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.web.server.autoconfigure.ServerProperties;
 import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.context.annotation.Bean;
@@ -33,7 +35,12 @@ class LockServiceConfiguration {
 	 * Makes Curator create ZooKeeper clients that use {@link QuickReconnects}.
 	 */
 	@Bean
-	CuratorFrameworkCustomizer quickReconnects() {
+	CuratorFrameworkCustomizer quickReconnects(
+			@Value("${roster.zookeeper.keep-addresses:false}") boolean keepAddresses) {
+		if (keepAddresses) {
+			return (builder) -> KnownAddressFactory.applyTo(builder,
+					(hosts) -> new QuickReconnects(hosts, System::nanoTime));
+		}
 		return (builder) -> builder.zookeeperFactory(QuickReconnects.createClientFactory(System::nanoTime));
 	}
 

@@ -8,7 +8,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 
 import io.roster.coordination.handle.HandleFactory;
-import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.client.ConnectStringParser;
@@ -32,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * Called by the client's {@code SendThread}.
  */
 @Slf4j
-@RequiredArgsConstructor(access = AccessLevel.PRIVATE)
+@RequiredArgsConstructor
 final class QuickReconnects implements HostProvider {
 
 	/**

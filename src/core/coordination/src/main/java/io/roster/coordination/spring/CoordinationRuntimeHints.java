@@ -37,7 +37,8 @@ final class CoordinationRuntimeHints implements RuntimeHintsRegistrar {
 		if (ClassUtils.isPresent(CUSTOMIZER, classLoader)) {
 			// ZookeeperAccessBootstrap binds these properties before there are beans.
 			reflection.registerType(TypeReference.of(CUSTOMIZER));
-			BindableRuntimeHintsRegistrar.forTypes(ZookeeperAccessProperties.class, SslProperties.class)
+			BindableRuntimeHintsRegistrar
+				.forTypes(ZookeeperAccessProperties.class, ZookeeperAddressProperties.class, SslProperties.class)
 				.registerHints(hints);
 		}
 	}

@@ -32,7 +32,7 @@ import org.springframework.core.env.Environment;
  */
 @AutoConfiguration(before = ZookeeperAutoConfiguration.class)
 @ConditionalOnClass(CuratorFrameworkCustomizer.class)
-@EnableConfigurationProperties(ZookeeperAccessProperties.class)
+@EnableConfigurationProperties({ ZookeeperAccessProperties.class, ZookeeperAddressProperties.class })
 public final class ZookeeperAccessAutoConfiguration {
 
 	/**
@@ -64,6 +64,12 @@ public final class ZookeeperAccessAutoConfiguration {
 			ClientJars.requireUsable();
 			access.applyTo(builder);
 		};
+	}
+
+	@Bean
+	@Order(Ordered.HIGHEST_PRECEDENCE)
+	CuratorFrameworkCustomizer rosterZookeeperAddressCustomizer(ZookeeperAddressProperties properties) {
+		return properties::applyTo;
 	}
 
 	/**

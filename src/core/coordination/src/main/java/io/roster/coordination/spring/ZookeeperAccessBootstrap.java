@@ -15,7 +15,7 @@ import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.util.ClassUtils;
 
 /**
- * Applies credentials and TLS settings to the client that
+ * Applies the properties {@code roster.zookeeper.*} to the client that
  * {@code spring.config.import=zookeeper:} creates before any beans exist. That client
  * remains the only one in the process.
  * <p>
@@ -53,13 +53,15 @@ final class ZookeeperAccessBootstrap implements BootstrapRegistryInitializer {
 			ZnodeAccess access = binder.bindOrCreate("roster.zookeeper", ZookeeperAccessProperties.class).toAccess();
 			registry.registerIfAbsent(ZnodeAccess.class, InstanceSupplier.of(access));
 			String bundle = binder.bind(BundleTls.PROPERTY, String.class).orElse("");
-			if (bundle.isBlank()) {
-				return access::applyTo;
-			}
-			ClientTls tls = Tls.create(bundle, binder, registry);
+			ClientTls tls = bundle.isBlank() ? null : Tls.create(bundle, binder, registry);
+			ZookeeperAddressProperties addresses = binder.bindOrCreate("roster.zookeeper",
+					ZookeeperAddressProperties.class);
 			return (builder) -> {
 				access.applyTo(builder);
-				tls.applyTo(builder);
+				addresses.applyTo(builder);
+				if (tls != null) {
+					tls.applyTo(builder);
+				}
 			};
 		}
 
