@@ -220,6 +220,10 @@ zookeeper:
   # old address, which is often 30 s. A member does not wait if no other member is ready.
   readinessDelaySeconds: 35
 
+  # Keep the last known addresses of the members, so that elections and reconnects do not wait for DNS. The servers have
+  # them in /etc/hosts, and the other pods get roster.zookeeper.keep-addresses. A change restarts all pods.
+  keepAddresses: true
+
   # Heap size of each member and observer, in MiB. ZooKeeper keeps all znodes in memory. Set the container's memory
   # about 300 MiB higher than the heap.
   heapMiB: 512

@@ -133,6 +133,10 @@ spec:
   value: {{ .connectString | default (include "roster.connectString" .root) | quote }}
 - name: JAVA_TOOL_OPTIONS
   value: "-XX:MaxRAMPercentage=60 -XX:+ExitOnOutOfMemoryError {{ include "roster.dnsFlags" . }}"
+{{- if include "roster.keepsAddresses" .root }}
+- name: ROSTER_ZOOKEEPER_KEEPADDRESSES
+  value: "true"
+{{- end }}
 {{- with .environment | default "" | trim }}
 {{ . }}
 {{- end }}

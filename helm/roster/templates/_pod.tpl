@@ -95,9 +95,8 @@ affinity:
 {{ .image.repository }}:{{ .image.tag | default .root.Chart.AppVersion }}{{ with .image.digest }}@{{ . }}{{ end }}
 {{- end }}
 
-{{/* Renders the common fields of a container. Takes a pod with "image", and with "variables" and "mounts" as YAML. */}}
-{{- define "roster.container" -}}
-{{- $values := .values | default dict -}}
+{{/* Renders a container's image and security context. Takes a pod with "image". */}}
+{{- define "roster.containerImage" -}}
 image: {{ .image | quote }}
 imagePullPolicy: {{ .root.Values.imagePullPolicy }}
 securityContext:
@@ -107,6 +106,12 @@ securityContext:
     "capabilities" (dict "drop" (list "ALL")) }}
   {{- $context := include "roster.podValue" (dict "pod" . "key" "containerSecurityContext") | fromYaml }}
   {{- include "roster.over" (dict "defaults" $defaults "fields" $context) | nindent 2 }}
+{{- end }}
+
+{{/* Renders the common fields of a container. Takes a pod with "image", and with "variables" and "mounts" as YAML. */}}
+{{- define "roster.container" -}}
+{{- $values := .values | default dict -}}
+{{ include "roster.containerImage" . }}
 {{- with include "roster.variables" . }}
 env: {{- . | nindent 2 }}
 {{- end }}
