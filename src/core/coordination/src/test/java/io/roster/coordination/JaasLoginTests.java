@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.UnaryOperator;
 
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 import javax.security.auth.login.Configuration;
 
 import io.roster.coordination.handle.HandleFactory;
+import io.roster.coordination.handle.KnownAddressFactory;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -27,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -87,6 +90,27 @@ class JaasLoginTests {
 				}, false)) {
 			await().atMost(BOUND).ignoreExceptions().until(() -> handle.exists("/", false) != null);
 			assertThat(handle.getClientConfig().isSaslClientEnabled()).isFalse();
+		}
+	}
+
+	/** A login with Kerberos needs the reverse lookup. */
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aClientWithKnownAddressesUsesAUsableLoginAndKeepsTheReverseLookup(boolean usable) throws Exception {
+		System.setProperty(FIPS, String.valueOf(!usable));
+		if (usable) {
+			this.sections.put("Server", Map.of("user_a", "b"));
+		}
+		CuratorFrameworkFactory.Builder builder = CuratorFrameworkFactory.builder();
+		KnownAddressFactory.applyTo(builder, UnaryOperator.identity());
+		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
+				ZooKeeper handle = builder.getZookeeperFactory()
+					.newZooKeeper(ensemble.connectString(), 10_000, (event) -> {
+					}, false)) {
+			await().atMost(BOUND).ignoreExceptions().until(() -> handle.exists("/", false) != null);
+			ZKClientConfig config = handle.getClientConfig();
+			assertThat(config.isSaslClientEnabled()).isEqualTo(usable);
+			assertThat(config.getProperty(ZKClientConfig.ZK_SASL_CLIENT_CANONICALIZE_HOSTNAME)).isNull();
 		}
 	}
 

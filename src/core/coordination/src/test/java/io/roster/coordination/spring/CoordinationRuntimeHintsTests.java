@@ -55,6 +55,7 @@ class CoordinationRuntimeHintsTests {
 	@Test
 	void credentialsAndBundlesCanBeBound() {
 		assertThat(reflection().onType(ZookeeperAccessProperties.class)).accepts(this.hints);
+		assertThat(reflection().onType(ZookeeperAddressProperties.class)).accepts(this.hints);
 		assertThat(reflection().onMethodInvocation(PemSslBundleProperties.Store.class, "setCertificate"))
 			.accepts(this.hints);
 	}

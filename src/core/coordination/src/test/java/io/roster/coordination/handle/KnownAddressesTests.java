@@ -1,0 +1,94 @@
+package io.roster.coordination.handle;
+
+import java.net.InetAddress;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
+
+import org.apache.zookeeper.client.StaticHostProvider.Resolver;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
+
+class KnownAddressesTests {
+
+	private static final Duration BOUND = Duration.ofSeconds(20);
+
+	private static final String HOST = "zookeeper-0";
+
+	private static final String FIRST = "127.0.0.1";
+
+	private static final String MOVED = "127.0.0.2";
+
+	private static final Resolver FAILING = (host) -> {
+		throw new UnknownHostException(host);
+	};
+
+	private final AtomicLong now = new AtomicLong();
+
+	private volatile Resolver dns = answering(FIRST);
+
+	private final KnownAddresses addresses = new KnownAddresses((host) -> this.dns.getAllByName(host), this.now::get);
+
+	@BeforeEach
+	void lookUpOnce() throws UnknownHostException {
+		assertThat(address()).isEqualTo(FIRST);
+	}
+
+	@Test
+	void theLastAnswerIsUsedWhileALookupHangs() {
+		CompletableFuture<String> asked = new CompletableFuture<>();
+		CompletableFuture<String> answer = new CompletableFuture<>();
+		this.dns = (host) -> {
+			asked.complete(host);
+			return InetAddress.getAllByName(answer.join());
+		};
+		new Thread(() -> this.addresses.refresh(HOST)).start();
+		try {
+			assertThat(asked).succeedsWithin(BOUND);
+			assertThat(assertTimeoutPreemptively(BOUND, this::address)).isEqualTo(FIRST);
+		}
+		finally {
+			answer.complete(MOVED);
+		}
+	}
+
+	@Test
+	void theLastAnswerIsUsedUntilItsMaxAgeWhileLookupsFail() throws UnknownHostException {
+		this.dns = FAILING;
+		this.now.addAndGet(KnownAddresses.MAX_AGE.toNanos() - 1);
+		this.addresses.refresh(HOST);
+		assertThat(address()).isEqualTo(FIRST);
+		this.now.incrementAndGet();
+		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(this::address);
+	}
+
+	@Test
+	void aMovedHostIsFoundAfterARefresh() throws UnknownHostException {
+		this.dns = answering(MOVED);
+		assertThat(address()).isEqualTo(FIRST);
+		this.addresses.refresh(HOST);
+		assertThat(address()).isEqualTo(MOVED);
+	}
+
+	@Test
+	void aRefreshWithTheSameAnswerResetsTheAge() throws UnknownHostException {
+		this.now.addAndGet(KnownAddresses.MAX_AGE.toNanos());
+		this.addresses.refresh(HOST);
+		this.dns = FAILING;
+		assertThat(address()).isEqualTo(FIRST);
+	}
+
+	private String address() throws UnknownHostException {
+		return this.addresses.getAllByName(HOST)[0].getHostAddress();
+	}
+
+	private static Resolver answering(String address) {
+		return (host) -> InetAddress.getAllByName(address);
+	}
+
+}
