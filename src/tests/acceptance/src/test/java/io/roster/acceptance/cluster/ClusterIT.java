@@ -35,6 +35,9 @@ class ClusterIT {
 	/** How long locks may stand still while a member or a node is cut off. */
 	private static final Duration STANDSTILL = Duration.ofSeconds(60);
 
+	/** How long locks may pause if the leader and a name server are lost together. */
+	private static final Duration PAUSE_WITH_LOST_LOOKUPS = Duration.ofSeconds(30);
+
 	private static final Duration BOUND = Duration.ofMinutes(3);
 
 	private static final String REFUSED = "(?is).*(insufficient permission|noauth|authentication is not valid).*";
@@ -181,12 +184,7 @@ class ClusterIT {
 				String target = this.cluster.namespace() + "/" + leader.getMetadata().getName();
 				cut.run(target);
 				try {
-					Awaitility.await("another leader")
-						.atMost(BOUND)
-						.until(() -> this.cluster.pods(Cluster.ENSEMBLE)
-							.stream()
-							.filter((pod) -> !pod.getMetadata().getName().equals(leader.getMetadata().getName()))
-							.anyMatch((pod) -> this.cluster.mode(pod).equals("leader")));
+					Awaitility.await("another leader").atMost(BOUND).until(() -> hasLeaderOtherThan(leader));
 				}
 				finally {
 					heal.run(target);
@@ -198,8 +196,63 @@ class ClusterIT {
 		});
 	}
 
+	/**
+	 * The load has only the lock clients, because its writer is a plain ZooKeeper client,
+	 * which waits for DNS.
+	 */
 	@Test
 	@Order(8)
+	void locksGoOnWhileTheLeaderAndHalfOfDnsAreCutOff() throws Exception {
+		String what = "a pod that is cut off while lookups vanish";
+		OutsideCommand cutPod = command("cut-pod", what);
+		OutsideCommand healPod = command("heal-pod", what);
+		OutsideCommand cutDns = command("cut-dns", what);
+		OutsideCommand healDns = command("heal-dns", what);
+		this.scene.step("the leader's pod and half of DNS cut off and healed", () -> {
+			Summary summary = this.scene.underLoadOfLocks("leader and half of DNS cut off", () -> {
+				Pod leader = this.cluster.leader().orElseThrow();
+				cutDns.run(this.cluster.namespace());
+				try {
+					cutOffBeyondThePause(leader, cutPod, healPod);
+				}
+				finally {
+					healDns.run(this.cluster.namespace());
+				}
+				this.cluster.awaitReady();
+				return "";
+			});
+			assertThat(summary.part("long lease").failed()).as("losses of the long lease").isZero();
+			long gap = summary.part("locks").longestGapMs();
+			assertThat(Duration.ofMillis(gap)).isLessThan(PAUSE_WITH_LOST_LOOKUPS);
+			return "the long lease was kept; longest gap of the locks " + Report.seconds(gap) + " s";
+		});
+	}
+
+	/** Healing right after the election would hide a client that still waits for DNS. */
+	private void cutOffBeyondThePause(Pod leader, OutsideCommand cut, OutsideCommand heal) {
+		String target = this.cluster.namespace() + "/" + leader.getMetadata().getName();
+		cut.run(target);
+		try {
+			Awaitility.await("another leader that stays")
+				.pollInterval(Duration.ofSeconds(2))
+				.during(PAUSE_WITH_LOST_LOOKUPS)
+				.atMost(BOUND)
+				.until(() -> hasLeaderOtherThan(leader));
+		}
+		finally {
+			heal.run(target);
+		}
+	}
+
+	private boolean hasLeaderOtherThan(Pod former) {
+		return this.cluster.pods(Cluster.ENSEMBLE)
+			.stream()
+			.filter((pod) -> !pod.getMetadata().getName().equals(former.getMetadata().getName()))
+			.anyMatch((pod) -> this.cluster.mode(pod).equals("leader"));
+	}
+
+	@Test
+	@Order(9)
 	void locksGoOnWhileANodeIsCutOff() throws Exception {
 		OutsideCommand cut = command("cut-node", "a node that is cut off");
 		OutsideCommand heal = command("heal-node", "a node that is cut off");
@@ -228,7 +281,7 @@ class ClusterIT {
 	}
 
 	@Test
-	@Order(9)
+	@Order(10)
 	void aReinstallationOnTheOldVolumesKeepsDataAndSecrets() throws Exception {
 		this.scene.step("uninstall, and install again on the old volumes", () -> {
 			Map<String, Map<String, String>> secrets = this.cluster.secrets();

@@ -108,25 +108,49 @@ final class Scene implements AutoCloseable {
 	 * @return what the load saw
 	 */
 	Summary underLoad(String what, String avoid, boolean withRides, Step body) throws Exception {
+		long writtenBefore = this.lastWritten;
+		Summary summary = run(what, avoid, targets(withRides), body);
+		this.lastWritten = summary.lastWritten();
+		assertNoFailures(summary);
+		// The writer found what the one before it wrote last.
+		assertThat(summary.firstRead()).isEqualTo(writtenBefore);
+		return summary;
+	}
+
+	/**
+	 * Takes a step under a load of only the lock clients. No call may fail.
+	 * @param what the step
+	 * @param body the step
+	 * @return what the load saw
+	 */
+	Summary underLoadOfLocks(String what, Step body) throws Exception {
+		List<EnvVar> targets = targets(false);
+		targets.removeIf((variable) -> List.of("CONNECT_STRING", "REGISTRY_URL").contains(variable.getName()));
+		Summary summary = run(what, "", targets, body);
+		assertNoFailures(summary);
+		return summary;
+	}
+
+	private Summary run(String what, String avoid, List<EnvVar> targets, Step body) throws Exception {
 		Summary summary;
 		this.loads++;
-		try (LoadPod load = LoadPod.start(this.cluster, "load-" + this.loads, this.pieces, targets(withRides), avoid)) {
+		try (LoadPod load = LoadPod.start(this.cluster, "load-" + this.loads, this.pieces, targets, avoid)) {
 			body.take();
 			summary = load.stop();
 		}
 		this.report.load(what, summary);
-		long writtenBefore = this.lastWritten;
+		return summary;
+	}
+
+	/** Asserts that no call has failed, and that the fencing tokens go on growing. */
+	private void assertNoFailures(Summary summary) {
 		long tokenBefore = this.highestToken;
-		this.lastWritten = summary.lastWritten();
 		this.highestToken = summary.highestToken();
 		assertThat(summary.parts()).allSatisfy((name, part) -> {
 			assertThat(part.failures()).as(name).isEmpty();
 			assertThat(part.done()).as(name).isPositive();
 		});
-		// The writer found what the one before it wrote last, and tokens go on growing.
-		assertThat(summary.firstRead()).isEqualTo(writtenBefore);
 		assertThat(summary.highestToken()).isGreaterThan(tokenBefore);
-		return summary;
 	}
 
 	/** Whether further loads use TLS, with the certificates of the chart. */

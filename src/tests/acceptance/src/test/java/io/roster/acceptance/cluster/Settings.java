@@ -46,7 +46,8 @@ record Settings(Path kubeConfig, String namespace, List<Path> values, Duration t
 	 * A command of the machine that does to the cluster what its API cannot.
 	 * @param name {@code cut-pod}, {@code heal-pod}, {@code cut-node} or
 	 * {@code heal-node}; {@code %s} in the property {@code cluster.<name>} stands for
-	 * {@code namespace/pod}, or for the node's name. {@link Recording} has two more
+	 * {@code namespace/pod}, or for the node's name. For {@code cut-dns} and
+	 * {@code heal-dns}, it stands for the namespace. {@link Recording} has two more
 	 * @return nothing where the property is not given
 	 */
 	static Optional<OutsideCommand> command(String name) {

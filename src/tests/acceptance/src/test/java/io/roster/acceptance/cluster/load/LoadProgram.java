@@ -41,9 +41,14 @@ public final class LoadProgram {
 			.build();
 		ShortLeases locks = new ShortLeases(client, "cluster-test-short");
 		Writes writes = new Writes(variable("CONNECT_STRING"), variable("ZNODE"), variable("ZOOKEEPER_LOGIN"));
-		List<Load> loads = new ArrayList<>(List.of(locks, new LongLease(client, "cluster-test-long"), writes));
-		loads.add(new Gets("registry", URI.create(variable("REGISTRY_URL") + "/api/v1/services"), key,
-				(answer) -> answer.has("services")));
+		List<Load> loads = new ArrayList<>(List.of(locks, new LongLease(client, "cluster-test-long")));
+		if (!variable("CONNECT_STRING").isEmpty()) {
+			loads.add(writes);
+		}
+		if (!variable("REGISTRY_URL").isEmpty()) {
+			loads.add(new Gets("registry", URI.create(variable("REGISTRY_URL") + "/api/v1/services"), key,
+					(answer) -> answer.has("services")));
+		}
 		if (!variable("CONSUMER_URL").isEmpty()) {
 			loads.add(new Gets("rides", URI.create(variable("CONSUMER_URL") + "/rides"), "",
 					(answer) -> answer.has("servedBy")));
