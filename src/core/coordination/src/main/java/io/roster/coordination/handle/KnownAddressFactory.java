@@ -9,6 +9,7 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.UnaryOperator;
 
 import io.roster.coordination.thread.DaemonThreads;
+import org.apache.curator.ensemble.fixed.FixedEnsembleProvider;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.utils.ZookeeperFactory;
 import org.apache.zookeeper.Watcher;
@@ -47,8 +48,15 @@ public final class KnownAddressFactory implements ZookeeperFactory {
 	 * ensemble tracking, which looks up all members on ZooKeeper's event thread.
 	 * @param builder the builder of the client
 	 * @param decorator the function that may wrap the host provider of each handle
+	 * @throws IllegalArgumentException if the connect string names an SRV record
 	 */
 	public static void applyTo(CuratorFrameworkFactory.Builder builder, UnaryOperator<HostProvider> decorator) {
+		if (builder.getEnsembleProvider() instanceof FixedEnsembleProvider ensemble
+				&& ensemble.getConnectionString().contains("://")) {
+			throw new IllegalArgumentException(
+					"roster.zookeeper.keep-addresses needs a list of servers, but the connect string is "
+							+ ensemble.getConnectionString());
+		}
 		builder.ensembleTracker(false).zookeeperFactory(new KnownAddressFactory(decorator));
 	}
 
@@ -63,11 +71,6 @@ public final class KnownAddressFactory implements ZookeeperFactory {
 			@Nullable ZKClientConfig given) throws IOException {
 		ZKClientConfig config = JaasLogin.disableUnusableLogin(given);
 		skipNeedlessReverseLookups(config);
-		if (connectString.contains("://")) {
-			throw new IllegalArgumentException(
-					"roster.zookeeper.keep-addresses needs a list of servers, but the connect string is "
-							+ connectString);
-		}
 		List<InetSocketAddress> servers = new ConnectStringParser(connectString).getServerAddresses();
 		HostProvider hosts = this.decorator.apply(new StaticHostProvider(servers, this.addresses));
 		ZooKeeper handle = new ZooKeeper(connectString, sessionTimeout, watcher, canBeReadOnly, hosts, config);

@@ -73,8 +73,7 @@ class KnownAddressFactoryTests {
 	void aConnectStringWithASchemeIsRejected() {
 		String connectString = "dns-srv://" + this.ensemble.connectString();
 		assertThatIllegalArgumentException()
-			.isThrownBy(() -> this.builder.getZookeeperFactory().newZooKeeper(connectString, 10_000, (event) -> {
-			}, false))
+			.isThrownBy(() -> KnownAddressFactory.applyTo(this.builder.connectString(connectString), (hosts) -> hosts))
 			.withMessageContainingAll("roster.zookeeper.keep-addresses", connectString);
 	}
 
