@@ -81,14 +81,16 @@ purge_early() {
   done
 }
 
-# ZooKeeper looks up the members in the middle of an election, and holds back its votes meanwhile. So /etc/hosts has
-# their last known addresses, if the chart has mounted a file of its own there. That file cannot be replaced, so it is
-# overwritten. The padding keeps it from shrinking.
+# ZooKeeper looks up the members and observers in the middle of an election, and holds back its votes meanwhile. So
+# /etc/hosts has their last known addresses. A mounted file cannot be replaced, so it is overwritten. The padding keeps
+# it from shrinking.
 keep_addresses() {
-  local members host address line
+  local members observers host address line
   mapfile -t members < <(sed -n "/=$HOSTNAME\./d; s/^server\.[0-9]*=\([^:]*\):.*/\1/p" "$config")
   while true; do
-    for host in "${members[@]}"; do
+    observers=()
+    [[ ! -r /observers/hosts ]] || read -ra observers </observers/hosts
+    for host in "${members[@]}" "${observers[@]}"; do
       read -r address _ < <(getent -s dns ahosts "$host.") || continue
       printf -v line '%-45s %s' "$address" "$host"
       [[ $(</etc/hosts) != *"$line"* ]] || continue

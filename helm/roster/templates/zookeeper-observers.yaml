@@ -1,3 +1,14 @@
+{{- if include "roster.hasOwnHostsFile" $ }}
+{{- /* A member looks up an observer's name in each of its votes. Running members see a change of this list. */}}
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  name: {{ include "roster.name" (dict "root" $ "part" "observer-hosts") }}
+  labels: {{- include "roster.labels" (dict "root" $ "part" "zookeeper") | nindent 4 }}
+data:
+  hosts: {{ include "roster.observers" $ | replace ":2181" "" | replace "," " " | quote }}
+---
+{{- end }}
 {{- if include "roster.observers" $ }}
 {{- if eq (int .Values.zookeeper.members) 1 }}
 {{- fail "zookeeper.observers needs zookeeper.members to be 3 or more: a single member takes no observers." }}

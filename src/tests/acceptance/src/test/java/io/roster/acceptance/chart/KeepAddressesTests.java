@@ -114,12 +114,27 @@ class KeepAddressesTests {
 				"10.0.0.2 zookeeper-1.test", "10.0.0.3 zookeeper-2.test");
 	}
 
+	@Test
+	void aMemberKeepsTheAddressesOfTheObservers() throws Exception {
+		Manifests manifests = rendered(Map.of("zookeeper.observers", 2));
+		Files.writeString(this.folder.resolve("observers"),
+				text(manifests.object("ConfigMap", "observer-hosts"), "data", "hosts"));
+		Files.createFile(this.folder.resolve("zoo.cfg"));
+		Files.createLink(this.folder.resolve("mounted"), Files.createFile(this.folder.resolve("hosts")));
+		String first = "10.0.0.4 observer-0.observer.team.svc.cluster.local";
+		String second = "10.0.0.5 observer-1.observer.team.svc.cluster.local";
+		assertThat(hostsAfterOneRound(first + ".", second + ".")).containsExactly(first, second);
+		assertThat(mounts(map(manifests.object("StatefulSet", "zookeeper"), "spec", "template")))
+			.contains(Map.of("name", "observer-hosts", "mountPath", "/observers", "readOnly", true));
+	}
+
 	/** Runs the script's function until its first pause, with the given DNS records. */
 	private List<String> hostsAfterOneRound(String... records) throws Exception {
 		Files.write(this.folder.resolve("dns"), List.of(records));
 		String function = Files.readString(ChartTests.CHART.resolve("files/zookeeper.sh"))
 			.replaceFirst("(?s).*\n(keep_addresses\\(\\) \\{.*?\n}\n).*", "$1")
 			.replace("/etc/hosts", "hosts")
+			.replace("/observers/hosts", "observers")
 			.replace("/tmp/hosts", "next-hosts");
 		assertThat(function).startsWith("keep_addresses()");
 		Process process = new ProcessBuilder("bash", "-c", function + """
