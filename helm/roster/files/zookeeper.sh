@@ -81,30 +81,10 @@ purge_early() {
   done
 }
 
-# ZooKeeper looks up the members and observers in the middle of an election, and holds back its votes meanwhile. So
-# /etc/hosts has their last known addresses. A mounted file cannot be replaced, so it is overwritten. The padding keeps
-# it from shrinking.
-keep_addresses() {
-  local members observers host address line
-  mapfile -t members < <(sed -n "/=$HOSTNAME\./d; s/^server\.[0-9]*=\([^:]*\):.*/\1/p" "$config")
-  while true; do
-    observers=()
-    [[ ! -r /observers/hosts ]] || read -ra observers </observers/hosts
-    for host in "${members[@]}" "${observers[@]}"; do
-      read -r address _ < <(getent -s dns ahosts "$host.") || continue
-      printf -v line '%-45s %s' "$address" "$host"
-      [[ $(</etc/hosts) != *"$line"* ]] || continue
-      { grep -vF " $host" /etc/hosts; echo "$line"; } >/tmp/hosts && cat /tmp/hosts 1<>/etc/hosts
-    done 2>/dev/null
-    sleep 2
-  done
-}
-
 # The pod's address ends with this script. Until then, connections are refused at once instead of timing out.
 trap 'stop; sleep 5; exit 0' TERM INT
 forget_epoch
 purge_early &
-[[ -z ${KEEP_ADDRESSES:-} ]] || keep_addresses &
 if ((${#others[@]} == 0)); then
   start
 elif command -v nc >/dev/null; then

@@ -90,10 +90,9 @@ public final class KnownAddressFactory implements ZookeeperFactory {
 	}
 
 	private void refreshWhileAlive(ZooKeeper handle, List<InetSocketAddress> servers) {
+		List<String> hosts = servers.stream().map(InetSocketAddress::getHostString).toList();
 		while (handle.getState().isAlive() && !Thread.currentThread().isInterrupted()) {
-			for (InetSocketAddress server : servers) {
-				this.addresses.refresh(server.getHostString());
-			}
+			this.addresses.refresh(hosts);
 			LockSupport.parkNanos(REFRESH_INTERVAL.toNanos());
 		}
 	}

@@ -3,8 +3,10 @@ package io.roster.coordination.handle;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 
@@ -20,10 +22,17 @@ import org.slf4j.LoggerFactory;
 final class KnownAddresses implements Resolver {
 
 	/**
-	 * How long an address is used while its lookups fail. Java cannot distinguish a
-	 * deleted name from a failure of DNS, and another host may get the address.
+	 * How long an address is used while its lookups fail. Another host may get it.
 	 */
 	static final Duration MAX_AGE = Duration.ofMinutes(5);
+
+	/** Lookups that take longer show that DNS is in trouble. */
+	private static final Duration SLOW = Duration.ofSeconds(1);
+
+	/**
+	 * Java repeats a failure from its cache for 10 s, so the trouble counts for longer.
+	 */
+	private static final Duration TROUBLE = Duration.ofSeconds(30);
 
 	private static final Logger logger = LoggerFactory.getLogger(KnownAddresses.class);
 
@@ -33,13 +42,21 @@ final class KnownAddresses implements Resolver {
 
 	private final LongSupplier ticker;
 
+	private volatile Set<String> missingHosts = Set.of();
+
+	private volatile long troubleEndsAt;
+
 	KnownAddresses(Resolver dns, LongSupplier ticker) {
 		this.dns = dns;
 		this.ticker = ticker;
+		this.troubleEndsAt = ticker.getAsLong();
 	}
 
 	@Override
 	public InetAddress[] getAllByName(String host) throws UnknownHostException {
+		if (this.missingHosts.contains(host)) {
+			throw new UnknownHostException(host);
+		}
 		Answer known = this.answersByHost.get(host);
 		if (known != null && this.ticker.getAsLong() - known.receivedAt() < MAX_AGE.toNanos()) {
 			return known.addresses().toArray(InetAddress[]::new);
@@ -48,16 +65,28 @@ final class KnownAddresses implements Resolver {
 	}
 
 	/**
-	 * Looks up the given host, and keeps its known addresses if that fails. Blocks until
-	 * the system's resolver returns.
+	 * Looks up the given hosts, which blocks until the system's resolver returns. A host
+	 * whose lookup fails keeps its known addresses if DNS is in trouble. Otherwise its
+	 * name is gone, and an attempt at its old address would only time out.
 	 */
-	void refresh(String host) {
-		try {
-			lookUp(host);
+	void refresh(List<String> hosts) {
+		long start = this.ticker.getAsLong();
+		Set<String> failed = new HashSet<>();
+		for (String host : hosts) {
+			try {
+				lookUp(host);
+			}
+			catch (UnknownHostException ex) {
+				logger.debug("The address of {} was not refreshed", host, ex);
+				failed.add(host);
+			}
 		}
-		catch (UnknownHostException ex) {
-			logger.debug("The address of {} was not refreshed", host, ex);
+		long now = this.ticker.getAsLong();
+		if (failed.containsAll(hosts) || now - start > SLOW.toNanos()) {
+			this.troubleEndsAt = now + TROUBLE.toNanos();
 		}
+		boolean isInTrouble = now - this.troubleEndsAt < 0;
+		this.missingHosts = isInTrouble ? Set.of() : failed;
 	}
 
 	private InetAddress[] lookUp(String host) throws UnknownHostException {

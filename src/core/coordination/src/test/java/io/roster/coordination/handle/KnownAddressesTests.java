@@ -3,6 +3,7 @@ package io.roster.coordination.handle;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -19,6 +20,8 @@ class KnownAddressesTests {
 	private static final Duration BOUND = Duration.ofSeconds(20);
 
 	private static final String HOST = "zookeeper-0";
+
+	private static final String OTHER = "zookeeper-1";
 
 	private static final String FIRST = "127.0.0.1";
 
@@ -47,7 +50,7 @@ class KnownAddressesTests {
 			asked.complete(host);
 			return InetAddress.getAllByName(answer.join());
 		};
-		new Thread(() -> this.addresses.refresh(HOST)).start();
+		new Thread(() -> this.addresses.refresh(List.of(HOST))).start();
 		try {
 			assertThat(asked).succeedsWithin(BOUND);
 			assertThat(assertTimeoutPreemptively(BOUND, this::address)).isEqualTo(FIRST);
@@ -61,7 +64,7 @@ class KnownAddressesTests {
 	void theLastAnswerIsUsedUntilItsMaxAgeWhileLookupsFail() throws UnknownHostException {
 		this.dns = FAILING;
 		this.now.addAndGet(KnownAddresses.MAX_AGE.toNanos() - 1);
-		this.addresses.refresh(HOST);
+		this.addresses.refresh(List.of(HOST));
 		assertThat(address()).isEqualTo(FIRST);
 		this.now.incrementAndGet();
 		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(this::address);
@@ -71,16 +74,45 @@ class KnownAddressesTests {
 	void aMovedHostIsFoundAfterARefresh() throws UnknownHostException {
 		this.dns = answering(MOVED);
 		assertThat(address()).isEqualTo(FIRST);
-		this.addresses.refresh(HOST);
+		this.addresses.refresh(List.of(HOST));
 		assertThat(address()).isEqualTo(MOVED);
 	}
 
 	@Test
 	void aRefreshWithTheSameAnswerResetsTheAge() throws UnknownHostException {
 		this.now.addAndGet(KnownAddresses.MAX_AGE.toNanos());
-		this.addresses.refresh(HOST);
+		this.addresses.refresh(List.of(HOST));
 		this.dns = FAILING;
 		assertThat(address()).isEqualTo(FIRST);
+	}
+
+	@Test
+	void aHostIsSkippedWhileDnsKnowsOnlyTheOthers() throws UnknownHostException {
+		refreshWhileOnlyAnotherHostResolves(Duration.ZERO);
+		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(this::address);
+		this.dns = answering(MOVED);
+		this.addresses.refresh(List.of(HOST, OTHER));
+		assertThat(address()).isEqualTo(MOVED);
+	}
+
+	@Test
+	void aHostIsKeptAfterALostLookupAndWhileJavaRepeatsTheFailure() throws UnknownHostException {
+		refreshWhileOnlyAnotherHostResolves(Duration.ofSeconds(20));
+		assertThat(address()).isEqualTo(FIRST);
+		this.now.addAndGet(Duration.ofSeconds(10).toNanos());
+		refreshWhileOnlyAnotherHostResolves(Duration.ZERO);
+		assertThat(address()).isEqualTo(FIRST);
+	}
+
+	private void refreshWhileOnlyAnotherHostResolves(Duration failureAfter) {
+		this.dns = (host) -> {
+			if (host.equals(OTHER)) {
+				return InetAddress.getAllByName(FIRST);
+			}
+			this.now.addAndGet(failureAfter.toNanos());
+			throw new UnknownHostException(host);
+		};
+		this.addresses.refresh(List.of(HOST, OTHER));
 	}
 
 	private String address() throws UnknownHostException {

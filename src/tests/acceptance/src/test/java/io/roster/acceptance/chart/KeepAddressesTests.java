@@ -31,7 +31,7 @@ class KeepAddressesTests {
 
 	private static final String CLIENT_VARIABLE = "ROSTER_ZOOKEEPER_KEEPADDRESSES";
 
-	private static final String SERVER_VARIABLE = "KEEP_ADDRESSES";
+	private static final String JOB = "keep_addresses \"$1\" &";
 
 	private static final String DEFAULT_CONTAINER = "kubectl.kubernetes.io/default-container";
 
@@ -131,16 +131,15 @@ class KeepAddressesTests {
 	/** Runs the script's function until its first pause, with the given DNS records. */
 	private List<String> hostsAfterOneRound(String... records) throws Exception {
 		Files.write(this.folder.resolve("dns"), List.of(records));
-		String function = Files.readString(ChartTests.CHART.resolve("files/zookeeper.sh"))
-			.replaceFirst("(?s).*\n(keep_addresses\\(\\) \\{.*?\n}\n).*", "$1")
+		String function = Files.readString(ChartTests.CHART.resolve("files/keep-addresses.sh"))
+			.replace(JOB, "")
 			.replace("/etc/hosts", "hosts")
 			.replace("/observers/hosts", "observers")
 			.replace("/tmp/hosts", "next-hosts");
-		assertThat(function).startsWith("keep_addresses()");
 		Process process = new ProcessBuilder("bash", "-c", function + """
 				getent() { [[ $* == '-s dns '* ]] && grep -F " ${!#}" dns; }
 				sleep() { exit 0; }
-				HOSTNAME=zookeeper-0 config=zoo.cfg keep_addresses
+				HOSTNAME=zookeeper-0 keep_addresses zoo.cfg
 				""").directory(this.folder.toFile()).start();
 		try {
 			assertThat(process.waitFor(1, TimeUnit.MINUTES)).isTrue();
@@ -158,7 +157,7 @@ class KeepAddressesTests {
 			assertThat(list(pod, "spec", "initContainers", 0, "volumeMounts"))
 				.containsExactly(Map.of("name", "scratch", "mountPath", "/scratch"));
 			assertThat(mounts(pod)).contains(HOSTS_MOUNT);
-			assertThat(environment(pod)).containsEntry(SERVER_VARIABLE, "true");
+			assertThat(text(pod, "spec", "containers", 0, "command")).contains(JOB);
 			assertThat(map(pod, "metadata", "annotations")).containsEntry(DEFAULT_CONTAINER,
 					text(pod, "spec", "containers", 0, "name"));
 		});
@@ -172,7 +171,7 @@ class KeepAddressesTests {
 
 	private static void assertLeavesHostsAlone(Map<String, Object> pod) {
 		assertThat(map(pod, "spec")).doesNotContainKey("initContainers");
-		assertThat(environment(pod)).doesNotContainKey(SERVER_VARIABLE);
+		assertThat(text(pod, "spec", "containers", 0, "command")).doesNotContain(JOB);
 		assertThat(map(pod, "metadata", "annotations")).doesNotContainKey(DEFAULT_CONTAINER);
 	}
 
