@@ -25,6 +25,8 @@ addMessages({
     'finding.CHECK_FAILED': '{count|fails its|fail their} health check',
     'finding.OWN_STATUS': '{count|reports itself|report themselves} as down',
     'finding.DIED': '{count|has|have} died',
+    'finding.LEFT': '{count} of {all} {all|instance|instances} {count|has|have} stopped or died.',
+    'finding.REPLACED': '{count} replaced {count|instance is|instances are} still registered.',
   },
   zh: {
     'attention.down': '{name}：{text}',
@@ -44,6 +46,8 @@ addMessages({
     'finding.CHECK_FAILED': '健康检查失败',
     'finding.OWN_STATUS': '自行上报为不可用',
     'finding.DIED': '异常下线',
+    'finding.LEFT': '{all} 个实例中有 {count} 个已停止或异常下线。',
+    'finding.REPLACED': '{count} 个已被替换的实例仍在注册表中。',
   },
 });
 
@@ -54,12 +58,17 @@ export function findingsOfLevel(level) {
     .map((finding) => ({
       name: finding.service,
       text: level === 'CRITICAL' ? describeOutage(finding) : describePart(finding),
-      note: level === 'CRITICAL' ? '' : t('finding.share', countFailed(finding)),
+      note: level === 'CRITICAL' ? '' : describeShare(finding),
       href: link('services', [finding.service]),
     }));
 }
 
 const countFailed = ({ up, down, died }) => ({ failed: down + died, all: up + down + died });
+
+function describeShare(finding) {
+  const counts = countFailed(finding);
+  return counts.failed > 0 ? t('finding.share', counts) : '';
+}
 
 function describeOutage({ registered, reason }) {
   if (!reason) {
@@ -74,6 +83,10 @@ function describeOutage({ registered, reason }) {
 
 function describePart(finding) {
   const counts = countFailed(finding);
+  if (counts.failed === 0) {
+    const { cause, instances } = finding.reason;
+    return t('finding.' + cause, { count: instances, all: instances + finding.up });
+  }
   const key = finding.reason.instances === counts.failed ? 'finding.part' : 'finding.mixed';
   return t(key, { ...counts, ...describeReason(finding.reason) });
 }

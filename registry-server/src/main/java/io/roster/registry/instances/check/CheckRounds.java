@@ -407,11 +407,19 @@ final class CheckRounds implements SmartLifecycle {
 			this.lastState = result.state();
 			scheduleNextRun(critical, callDuration, runStartNanos);
 			int needed = critical ? this.probe.failures() : this.probe.successes();
-			boolean isNewResult = this.check.state() != result.state() || this.check.reports() == 0;
-			boolean isDue = this.consecutiveResults >= needed && isNewResult;
+			boolean isDue = this.consecutiveResults >= needed && isNew(result);
 			if (isDue && !CheckRounds.this.massFailure.includes(this) && !hasSteppedAside()) {
 				storeResult(result);
 			}
+		}
+
+		/**
+		 * The findings depend on whether a failing instance still answers, so that change
+		 * is stored, too.
+		 */
+		private boolean isNew(ProbeResult result) {
+			return this.check.state() != result.state() || this.check.reports() == 0
+					|| ProbeResult.hasStatusCode(this.check.output()) != ProbeResult.hasStatusCode(result.output());
 		}
 
 		private void recordConnection(ProbeResult result) {

@@ -1,5 +1,7 @@
 package io.roster.registry.instances.check;
 
+import java.util.regex.Pattern;
+
 import io.roster.registry.instances.registration.HealthCheck.State;
 
 /**
@@ -14,8 +16,15 @@ import io.roster.registry.instances.registration.HealthCheck.State;
  */
 record ProbeResult(State state, String output, boolean timedOut, boolean connectFailed) {
 
+	private static final Pattern STATUS_CODE = Pattern.compile(": \\d{3}$");
+
 	static ProbeResult of(State state, String output) {
 		return new ProbeResult(state, output, false, false);
+	}
+
+	/** Returns whether the given output of a call has the status code of an answer. */
+	static boolean hasStatusCode(String output) {
+		return STATUS_CODE.matcher(output).find();
 	}
 
 }

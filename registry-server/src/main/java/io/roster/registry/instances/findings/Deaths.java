@@ -51,7 +51,7 @@ final class Deaths {
 
 	void leave(HistoryEvent departure, boolean isDeath) {
 		Instant earliest = departure.at().minus(REPLACEMENT);
-		HistoryEvent ownJoin = this.joinsByPath.remove(departure.path());
+		HistoryEvent ownJoin = this.joinsByPath.get(departure.path());
 		if (ownJoin != null) {
 			this.spares.take(ownJoin);
 			Instant afterOwnStart = ownJoin.at().plus(SAME_START);
@@ -61,6 +61,15 @@ final class Deaths {
 		if (!isReplaced) {
 			(isDeath ? this.deaths : this.stops).add(departure);
 		}
+	}
+
+	/** Takes a departure back, and returns {@code false} if it is already replaced. */
+	boolean withdraw(HistoryEvent departure) {
+		return this.deaths.take(departure);
+	}
+
+	boolean isReplaced(HistoryEvent departure) {
+		return !this.deaths.byTime.contains(departure);
 	}
 
 	/** Returns the departures after a time, oldest first. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "ServiceFinding", description = "A service that is down or partly down.")
 public record ServiceFinding(@Schema(description = "The name of the service", example = "search") String service,
 		@Schema(description = "CRITICAL: no instance is up. WARNING: a third or more of the instances are down or "
-				+ "have died. NOTICE: fewer") Level level,
+				+ "have died. NOTICE: fewer, or nothing shows that an instance has failed") Level level,
 		@Schema(description = "The instances that are registered, with any status", example = "3") int registered,
 		@Schema(description = "The instances that are up", example = "1") int up,
 		@Schema(description = "The registered instances that are down, and not by plan", example = "2") int down,
@@ -43,7 +43,12 @@ public record ServiceFinding(@Schema(description = "The name of the service", ex
 	 */
 	public enum Cause {
 
-		CHECK_FAILED, OWN_STATUS, DIED
+		CHECK_FAILED, OWN_STATUS, DIED, LEFT, REPLACED;
+
+		/** Ordinary work has the other causes, too, so they give only a notice. */
+		boolean isFailure() {
+			return this != LEFT && this != REPLACED;
+		}
 
 	}
 
@@ -53,9 +58,10 @@ public record ServiceFinding(@Schema(description = "The name of the service", ex
 	@Schema(name = "ServiceFindingReason", description = "Why most of the missing instances are missing.")
 	public record Reason(
 			@Schema(description = "CHECK_FAILED: their health check fails. OWN_STATUS: they report themselves as "
-					+ "down. DIED: they have left without a normal stop") Cause cause,
+					+ "down. DIED: they have left without a normal stop. LEFT: they have stopped or died, and their "
+					+ "client announces neither. REPLACED: they do not answer, and others have replaced them") Cause cause,
 			@Schema(description = "The number of instances with this cause", example = "2") int instances,
-			@Schema(description = "The most common detail, as in a status reason. For DIED, the cause of the "
+			@Schema(description = "The most common detail, as in a status reason. For DIED and LEFT, the cause of the "
 					+ "event, such as EXPIRED", example = "status 503") @Nullable String detail,
 			@Schema(description = "When the latest of these instances failed. null if that is "
 					+ "unknown") @Nullable Instant since) {

@@ -119,7 +119,13 @@ public class ServiceFindings {
 			this.refreshesWithoutReading = 0;
 		}
 		View view = find(services, this.timelines);
-		this.meters.update(services, view.findings());
+		if (this.directory.stale()) {
+			// The alerts take the worst value of all replicas.
+			this.meters.update(Set.of(), List.of());
+		}
+		else {
+			this.meters.update(services, view.findings());
+		}
 		if (!view.equals(this.latest)) {
 			this.latest = view;
 			this.listeners.forEach(Runnable::run);

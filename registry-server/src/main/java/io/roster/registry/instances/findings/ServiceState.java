@@ -50,28 +50,38 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 			// Somebody has stopped the service, whatever has happened before.
 			return null;
 		}
-		List<HistoryEvent> deaths = this.timeline.deaths(this.now);
-		if (!this.listed.isEmpty() && deaths.isEmpty() && this.listed.stream().allMatch(ServiceState::isUp)) {
+		List<HistoryEvent> losses = this.timeline.losses(this.now);
+		if (!this.listed.isEmpty() && losses.isEmpty() && this.listed.stream().allMatch(ServiceState::isUp)) {
 			return null;
 		}
 		List<Instance> registered = this.listed.stream().filter(ServiceState::isRegisteredHere).toList();
 		int up = (int) registered.stream().filter(ServiceState::isUp).count();
-		List<Reason> down = findDown(registered, faults);
-		List<Reason> failures = new ArrayList<>(down);
-		deaths.forEach((death) -> failures.add(reasonOf(death)));
+		List<Reason> reasons = findDown(registered, faults);
+		losses.forEach((loss) -> reasons.add(reasonOf(loss, loss.mayBeStop() ? Cause.LEFT : Cause.DIED)));
+		List<Reason> failures = reasons.stream().filter((reason) -> reason.cause().isFailure()).toList();
+		Reason reason = mostCommon(failures);
+		Level level = Level.NOTICE;
 		if (this.listed.stream().noneMatch(ServiceState::isUp)) {
-			if (failures.isEmpty() && registered.isEmpty() && finalLoss != null) {
-				failures.add(reasonOf(finalLoss));
+			level = Level.CRITICAL;
+			if (reason == null && registered.isEmpty() && finalLoss != null) {
+				reason = reasonOf(finalLoss, Cause.DIED);
 			}
-			return new ServiceFinding(this.name, Level.CRITICAL, registered.size(), 0, down.size(), deaths.size(),
-					mostCommon(failures));
 		}
-		if (failures.isEmpty()) {
+		else if (reasons.isEmpty()) {
 			return null;
 		}
-		boolean areMany = failures.size() * WARNING_FROM_ONE_IN >= failures.size() + up;
-		return new ServiceFinding(this.name, areMany ? Level.WARNING : Level.NOTICE, registered.size(), up, down.size(),
-				deaths.size(), mostCommon(failures));
+		else if (failures.isEmpty()) {
+			reason = mostCommon(reasons);
+		}
+		else if (failures.size() * WARNING_FROM_ONE_IN >= failures.size() + up) {
+			level = Level.WARNING;
+		}
+		int died = count(failures, Cause.DIED);
+		return new ServiceFinding(this.name, level, registered.size(), up, failures.size() - died, died, reason);
+	}
+
+	private static int count(List<Reason> reasons, Cause cause) {
+		return (int) reasons.stream().filter((reason) -> reason.cause() == cause).count();
 	}
 
 	private static boolean isRegisteredHere(Instance instance) {
@@ -84,12 +94,21 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 
 	private List<Reason> findDown(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults) {
 		List<Reason> down = new ArrayList<>();
+		Instant lastStart = registered.stream()
+			.filter(ServiceState::isUp)
+			.map(Instance::registeredAt)
+			.filter(Objects::nonNull)
+			.max(Comparator.naturalOrder())
+			.orElse(null);
 		for (Instance instance : registered) {
 			StatusReason fault = faults.apply(instance);
 			if (fault == null || isStarting(instance)) {
 				continue;
 			}
-			if (fault.cause() == StatusReason.Cause.CHECK_FAILED) {
+			if (lastStart != null && fault.lacksAnswer() && isReplaced(instance, fault, lastStart)) {
+				down.add(new Reason(Cause.REPLACED, 1, null, fault.since()));
+			}
+			else if (fault.cause() == StatusReason.Cause.CHECK_FAILED) {
 				down.add(new Reason(Cause.CHECK_FAILED, 1, fault.detail(), fault.since()));
 			}
 			else if (!mayBeStopping(instance)) {
@@ -97,6 +116,17 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 			}
 		}
 		return down;
+	}
+
+	/**
+	 * The events of an old failure are gone, so any instance that has started since may
+	 * be its replacement.
+	 */
+	private boolean isReplaced(Instance instance, StatusReason fault, Instant lastStart) {
+		Instant since = fault.since();
+		return this.timeline.isReplaced(instance.path(), this.now)
+			.orElseGet(() -> since != null && lastStart.isAfter(since.minus(Deaths.REPLACEMENT))
+					&& !isWithin(Timeline.DEATH_PERIOD, since));
 	}
 
 	private boolean isStarting(Instance instance) {
@@ -111,8 +141,8 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 		return time != null && time.isAfter(this.now.minus(period));
 	}
 
-	private static Reason reasonOf(HistoryEvent death) {
-		return new Reason(Cause.DIED, 1, death.cause().name(), death.at());
+	private static Reason reasonOf(HistoryEvent departure, Cause cause) {
+		return new Reason(cause, 1, departure.cause().name(), departure.at());
 	}
 
 	private static @Nullable Reason mostCommon(List<Reason> failures) {

@@ -25,10 +25,14 @@ import org.jspecify.annotations.Nullable;
  * @param port the port of the instance, if known
  * @param reason why the instance is down, if it has failed. Releases up to
  * 0.1.0-preview.11 neither store nor read it
+ * @param mayBeStop {@code true} if the instance has left, and its client never announces
+ * a stop; otherwise {@code null}. Releases up to 0.1.0-preview.12 neither store nor read
+ * it
  */
 record EventRecord(long zxid, Instant at, String path, long czxid, String service, Change change, Cause cause,
 		@Nullable String status, @Nullable String address, @Nullable Integer port,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reason reason) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reason reason,
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mayBeStop) {
 
 	/**
 	 * The order in which events are published.
@@ -48,17 +52,22 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 
 	EventRecord withZxid(long newZxid) {
 		return new EventRecord(newZxid, this.at, this.path, this.czxid, this.service, this.change, this.cause,
-				this.status, this.address, this.port, this.reason);
+				this.status, this.address, this.port, this.reason, this.mayBeStop);
 	}
 
 	EventRecord withCause(Cause newCause) {
 		return new EventRecord(this.zxid, this.at, this.path, this.czxid, this.service, this.change, newCause,
-				this.status, this.address, this.port, this.reason);
+				this.status, this.address, this.port, this.reason, this.mayBeStop);
 	}
 
 	EventRecord withReason(@Nullable Reason newReason) {
 		return new EventRecord(this.zxid, this.at, this.path, this.czxid, this.service, this.change, this.cause,
-				this.status, this.address, this.port, newReason);
+				this.status, this.address, this.port, newReason, this.mayBeStop);
+	}
+
+	EventRecord asPossibleStop() {
+		return new EventRecord(this.zxid, this.at, this.path, this.czxid, this.service, this.change, this.cause,
+				this.status, this.address, this.port, this.reason, true);
 	}
 
 	/**
@@ -68,7 +77,8 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 	HistoryEvent toHistoryEvent() {
 		return new HistoryEvent(Long.toString(this.zxid), this.at, this.service,
 				this.path.substring(this.path.lastIndexOf('/') + 1), this.path, this.change, this.cause, this.status,
-				this.address, this.port, this.reason);
+				this.address, this.port, this.reason,
+				this.cause == Cause.EXPIRED && Boolean.TRUE.equals(this.mayBeStop));
 	}
 
 	/**

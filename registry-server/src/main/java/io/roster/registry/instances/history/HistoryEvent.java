@@ -23,6 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param port the port of the instance; {@code null} if and only if the address is
  * {@code null}
  * @param reason why the instance is down from then on; {@code null} unless it has failed
+ * @param mayBeStop whether an {@link Cause#EXPIRED EXPIRED} departure may have been a
+ * normal stop, because the instance's client never announces one
  */
 @Schema(name = "Event", description = "Something that happened to an instance.")
 public record HistoryEvent(
@@ -38,7 +40,9 @@ public record HistoryEvent(
 				+ "usually the same address and port", example = "127.0.0.1") @Nullable String address,
 		@Schema(description = "Its port", example = "8790") @Nullable Integer port,
 		@Schema(description = "Why the instance is down from then on. null if it is up, is out of service by plan, "
-				+ "or has left") @Nullable Reason reason) {
+				+ "or has left") @Nullable Reason reason,
+		@Schema(description = "Whether a departure with the cause EXPIRED may have been a normal stop. A client of "
+				+ "ZooKeeper without Roster's starter does not announce its stops") boolean mayBeStop) {
 
 	/**
 	 * Returns the endpoint of the instance, which identifies it across restarts.
@@ -99,7 +103,7 @@ public record HistoryEvent(
 	 * and the znode was deleted explicitly.
 	 * <li>{@link #EXPIRED}: the session owns no other instance. Either the session has
 	 * expired, or a program has closed it without writing the marker. These two cases are
-	 * indistinguishable.
+	 * indistinguishable, unless the program is known to write the marker.
 	 * </ol>
 	 */
 	public enum Cause {

@@ -161,8 +161,16 @@ final class InstanceEvents {
 			cause = Cause.CLOSED;
 		}
 		EventRecord left = known.toEventRecord(deleted.zxid(), now, Change.LEFT, cause);
+		if (cause == Cause.EXPIRED && !announcesStops(deleted.node())) {
+			left = left.asPossibleStop();
+		}
 		KnownInstance unexplained = (cause == Cause.EXPIRED) ? known : null;
 		observations.add(new Observation(left, unexplained));
+	}
+
+	private static boolean announcesStops(Node instance) {
+		byte[] data = instance.data();
+		return data != null && InstanceFormat.isWrittenByRoster(data);
 	}
 
 	/**
@@ -273,7 +281,7 @@ final class InstanceEvents {
 
 		EventRecord toEventRecord(long zxid, Instant at, Change change, Cause cause) {
 			return new EventRecord(zxid, at, this.path, this.czxid, this.service, change, cause, this.status,
-					this.address, this.port, null);
+					this.address, this.port, null, null);
 		}
 
 	}

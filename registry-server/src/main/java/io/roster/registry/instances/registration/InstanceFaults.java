@@ -22,8 +22,12 @@ public final class InstanceFaults {
 	/** A client of Eureka reports a failure as {@code DOWN}. */
 	private static final Set<String> PLANNED_IN_EUREKA = Set.of("STARTING", "OUT_OF_SERVICE");
 
-	/** The reason that the starter stores after {@code /actuator/pause}. */
-	private static final String PAUSED = "the application is paused";
+	/**
+	 * The reasons that the starter stores after {@code /actuator/pause}, and after the
+	 * application has published {@code REFUSING_TRAFFIC}.
+	 */
+	private static final Set<String> PLANNED_IN_STARTER = Set.of("the application is paused",
+			"the application refuses traffic");
 
 	private final ClientStates clientStates;
 
@@ -67,7 +71,7 @@ public final class InstanceFaults {
 		}
 		// A status without a reason was set with Spring Cloud's endpoint or property.
 		String ownReason = instance.metadata().get(StatusSetting.REASON);
-		return ownReason != null && !ownReason.equals(PAUSED);
+		return ownReason != null && !PLANNED_IN_STARTER.contains(ownReason);
 	}
 
 }

@@ -22,13 +22,27 @@ public record StatusReason(@Schema(description = "The name of the service", exam
 				+ "OWN_STATUS: the instance reports the status itself") Cause cause,
 		@Schema(description = "The call of the health check, or the id of a check with a TTL. null for other causes",
 				example = "GET /health at 10.0.0.7:8080") @Nullable String check,
-		@Schema(description = "The result with which the check began to fail, the own status of a client of "
+		@Schema(description = "The stored result of the failing check, the own status of a client of "
 				+ "Eureka, or the reason that the instance gives, in up to 200 characters. null if there is none",
 				example = "status 503") @Nullable String detail,
 		@Schema(description = "When the check began to fail, or the instance took its own status. "
 				+ "null if that is unknown") @Nullable Instant since) {
 
 	private static final int MAX_DETAIL_LENGTH = 200;
+
+	private static final String REPORTED = "reported by the instance";
+
+	private static final String STATUS = "status ";
+
+	/**
+	 * Returns whether a health check fails without an answer of the instance, as it does
+	 * after the instance has been killed.
+	 * @return {@code false} if the instance answers with a status, or reports the failure
+	 */
+	public boolean lacksAnswer() {
+		boolean hasAnswer = this.detail != null && (this.detail.startsWith(STATUS) || this.detail.equals(REPORTED));
+		return this.cause == Cause.CHECK_FAILED && !hasAnswer;
+	}
 
 	/**
 	 * Returns the reasons of an instance that is not {@code UP}. A failing check is also
@@ -108,7 +122,7 @@ public record StatusReason(@Schema(description = "The name of the service", exam
 	private static String describeFailure(HealthCheck check) {
 		String output = check.output();
 		if (check.probe() == null) {
-			return output.equals(RegistrationExpiry.TIMEOUT_OUTPUT) ? output : "reported by the instance";
+			return output.equals(RegistrationExpiry.TIMEOUT_OUTPUT) ? output : REPORTED;
 		}
 		String prefix = check.probe() + ": ";
 		if (!output.startsWith(prefix)) {
@@ -116,7 +130,7 @@ public record StatusReason(@Schema(description = "The name of the service", exam
 		}
 		String result = output.substring(prefix.length());
 		if (result.matches("\\d{3}")) {
-			return "status " + result;
+			return STATUS + result;
 		}
 		return result.replaceFirst("^Connection ", "connection ");
 	}

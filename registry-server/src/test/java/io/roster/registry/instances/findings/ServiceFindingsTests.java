@@ -1,12 +1,25 @@
 package io.roster.registry.instances.findings;
 
+import java.net.InetSocketAddress;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 
+import com.sun.net.httpserver.HttpServer;
+import io.roster.discovery.InstanceData;
+import io.roster.discovery.InstanceFormat;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.registry.ApiClient;
 import io.roster.registry.RegistryServerApplication;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.x.discovery.ServiceInstance;
+import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
+import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
@@ -16,6 +29,7 @@ import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
+import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
 import org.springframework.context.ConfigurableApplicationContext;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -91,6 +105,91 @@ class ServiceFindingsTests {
 			assertThat(findingsOf("basket")).isEmpty();
 			assertThat(scrape()).contains("roster_services_down{service=\"basket\"} 0.0");
 		});
+	}
+
+	@Test
+	@Tag("slow")
+	void aDepartureIsADeathOnlyIfTheClientAnnouncesItsStops() throws Exception {
+		register("plain", "1h");
+		register("starter", "1h");
+		try (CuratorFramework client = CuratorFrameworkFactory.newClient(ensemble.connectString(),
+				new RetryOneTime(100))) {
+			client.start();
+			byte[] plain = new JsonInstanceSerializer<>(ZookeeperInstance.class)
+				.serialize(ServiceInstance.<ZookeeperInstance>builder()
+					.name("plain")
+					.address("10.0.1.1")
+					.port(80)
+					.payload(new ZookeeperInstance("plain", "plain", Map.of()))
+					.build());
+			client.create()
+				.creatingParentsIfNeeded()
+				.withMode(CreateMode.EPHEMERAL)
+				.forPath("/services/plain/one", plain);
+			client.create()
+				.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
+				.forPath("/servers/starter",
+						InstanceFormat.write("starter", "one", Instant.now(), InstanceData.at("10.0.1.2", 80)));
+			for (String service : List.of("plain", "starter")) {
+				await().until(() -> api.json("/api/v1/events?service=" + service).get("events").size() == 2);
+			}
+		}
+		awaitFinding("plain", "NOTICE: 0 down, 0 died, 1 up, LEFT");
+		awaitFinding("starter", "WARNING: 0 down, 1 died, 1 up, DIED");
+		assertThat(scrape()).contains("roster_services_degraded{service=\"plain\"} 0.0");
+	}
+
+	@Test
+	@Tag("slow")
+	void aReplacedInstanceCountsOnlyWhileItAnswers() throws Exception {
+		register("orders", "1h");
+		AtomicInteger status = new AtomicInteger(200);
+		HttpServer instance = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+		instance.createContext("/health", (exchange) -> {
+			exchange.sendResponseHeaders(status.get(), -1);
+			exchange.close();
+		});
+		instance.start();
+		try {
+			api.send("POST", "/api/v1/services/orders/instances", """
+					{"address":"127.0.0.1","port":%d,"check":{"http":"/health","interval":"1s"}}"""
+				.formatted(instance.getAddress().getPort()));
+			await().until(() -> api.json("/api/v1/events?service=orders")
+				.findValuesAsString("status")
+				.equals(List.of("UP", "OUT_OF_SERVICE", "UP")));
+			status.set(503);
+			awaitFinding("orders", "WARNING: 1 down, 0 died, 1 up, CHECK_FAILED");
+			api.send("POST", "/api/v1/services/orders/instances",
+					"{\"address\":\"10.0.1.3\",\"port\":80,\"ttl\":\"1h\"}");
+			awaitFinding("orders", "WARNING: 1 down, 0 died, 2 up, CHECK_FAILED");
+		}
+		finally {
+			instance.stop(0);
+		}
+		awaitFinding("orders", "NOTICE: 0 down, 0 died, 2 up, REPLACED");
+	}
+
+	@Test
+	@Tag("slow")
+	void aReplicaThatIsCutOffPublishesNoMeters() throws Exception {
+		register("tickets", "1h");
+		String series = "roster_services_down{service=\"tickets\"}";
+		await().untilAsserted(() -> assertThat(scrape()).contains(series));
+		int member = ensemble.memberIds().get(0);
+		ensemble.stop(member);
+		try {
+			await().untilAsserted(
+					() -> assertThat(scrape()).doesNotContain("roster_services_down{", "roster_services_degraded{"));
+		}
+		finally {
+			ensemble.start(member, false);
+		}
+		await().untilAsserted(() -> assertThat(scrape()).contains(series));
+	}
+
+	private static void awaitFinding(String service, String description) {
+		await().untilAsserted(() -> assertThat(findingsOf(service)).extracting(ServiceFindingsTests::describe)
+			.containsExactly(description));
 	}
 
 	private static void register(String service, String ttl) throws Exception {

@@ -86,6 +86,25 @@ class ServiceStateTests {
 							some fail, and more die             | join abcde, fail a, die bc                       | WARNING 3 DIED 2
 							each has a znode in both layouts    | join abcd, twin abcd, die a, twinDies a          | NOTICE 1 DIED 1
 							the service lives on its reserve    | join ab, die ab, reserve xyz                     | WARNING 2 DIED 2
+							a plain client is scaled down       | join abc, 1h, leave c                            | NOTICE 0 LEFT 1
+							it is deployed without surge        | join ab, 1h, leave a, 3m, join c                 |
+							it is deployed as blue and green    | join ab, 1h, join cd, 10m, leave ab              | NOTICE 0 LEFT 2
+							its last instance leaves            | join a, 1h, leave a                              | CRITICAL 0 DIED 1
+							it leaves beside a death            | join abcd, 1h, leave a, die b                    | WARNING 1 DIED 1
+							a checked instance is killed        | join ab, 1h, kill a                              | WARNING 1 CHECK_FAILED 1
+							and stays missing                   | join ab, 1h, kill a, 3h                          | WARNING 1 CHECK_FAILED 1
+							and is replaced                     | join ab, 1h, kill a, 5m, join c                  | NOTICE 0 REPLACED 1
+							and was replaced long ago           | join ab, 1h, kill a, 5m, join c, 3h              | NOTICE 0 REPLACED 1
+							and is replaced much later          | join ab, 1h, kill a, 3h, join c                  | NOTICE 0 REPLACED 1
+							and is replaced before it fails     | join ab, 1h, start c, recover c, 20s, kill a     | NOTICE 0 REPLACED 1
+							and its replaced entry expires      | join ab, 1h, kill a, join c, 30m, die a          |
+							and its entry expires               | join ab, 1h, kill a, 30m, die a                  | WARNING 1 DIED 1
+							and its entry is removed            | join ab, 1h, kill a, 30m, stop a                 |
+							and a neighbour is deployed         | join ab, 1h, kill a, 5m, stop b, join c          | WARNING 1 CHECK_FAILED 1
+							two are killed, and one is replaced | join abc, 1h, kill ab, join d                    | WARNING 1 CHECK_FAILED 1
+							a replaced instance still answers   | join ab, 1h, fail a, join c                      | WARNING 1 CHECK_FAILED 1
+							a recovery replaces no dead one     | join abc, 1h, kill a, die b, recover a           | WARNING 1 DIED 1
+							a new instance never answers        | join a, 1h, start b, kill b, 6m                  | WARNING 1 CHECK_FAILED 1
 							""")
 	void findsWhatIsNotPlanned(String situation, String steps, @Nullable String expected) {
 		for (String step : steps.split(", ")) {
@@ -106,6 +125,16 @@ class ServiceStateTests {
 		switch (verb) {
 			case "join", "recover" -> put(id, InstanceStatus.UP, null);
 			case "start", "fail" -> put(id, InstanceStatus.OUT_OF_SERVICE, StatusReason.Cause.CHECK_FAILED);
+			case "kill" -> {
+				put(id, InstanceStatus.OUT_OF_SERVICE, StatusReason.Cause.CHECK_FAILED);
+				this.faults.put(id, new StatusReason("shop", id, InstanceStatus.OUT_OF_SERVICE,
+						StatusReason.Cause.CHECK_FAILED, null, "connection refused", this.now));
+			}
+			case "leave" -> {
+				this.instances.remove(id);
+				this.events.add(new HistoryEvent("1", this.now, "shop", id, "/servers/" + id, Change.LEFT,
+						Cause.EXPIRED, "UP", address(id), 80, null, true));
+			}
 			case "refuse" -> put(id, InstanceStatus.OUT_OF_SERVICE, StatusReason.Cause.OWN_STATUS);
 			case "drain" -> put(id, InstanceStatus.DRAINING, null);
 			case "takeOut" -> put(id, InstanceStatus.OUT_OF_SERVICE, null);
@@ -146,7 +175,7 @@ class ServiceStateTests {
 	private void addEvent(String folder, String id, Change change, Cause cause, InstanceStatus status,
 			HistoryEvent.@Nullable Reason reason) {
 		this.events.add(new HistoryEvent("1", this.now, "shop", id, folder + id, change, cause, status.name(),
-				address(id), 80, reason));
+				address(id), 80, reason, false));
 	}
 
 	private static String address(String id) {

@@ -201,7 +201,7 @@ class HistoryReplicasTests {
 			Instant now = Instant.now();
 			for (int i = 0; i < 1_100; i++) {
 				EventRecord joined = new EventRecord(1_000_000 + i, now, "/servers/old" + i, i, "old" + i,
-						HistoryEvent.Change.JOINED, HistoryEvent.Cause.UNSEEN, null, null, null, null);
+						HistoryEvent.Change.JOINED, HistoryEvent.Cause.UNSEEN, null, null, null, null, null);
 				this.program.client()
 					.create()
 					.withMode(CreateMode.PERSISTENT_SEQUENTIAL)

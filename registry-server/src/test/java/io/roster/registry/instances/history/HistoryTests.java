@@ -38,7 +38,7 @@ class HistoryTests extends AbstractRegistryTests {
 				"LEFT REMOVED OUT_OF_SERVICE");
 		JsonNode event = events("told").get(0);
 		assertThat(event.propertyNames()).containsExactly("revision", "at", "service", "instance", "path", "change",
-				"cause", "status", "address", "port", "reason");
+				"cause", "status", "address", "port", "reason", "mayBeStop");
 		assertThat(event.get("address").asString() + ":" + event.get("port").asInt()).isEqualTo("127.0.0.1:9001");
 		assertThat(events("told").get(3).get("port").asInt()).as("of what has left").isEqualTo(9001);
 		assertThat(event.get("instance").asString()).isEqualTo(id);

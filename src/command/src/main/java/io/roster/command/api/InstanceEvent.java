@@ -66,7 +66,7 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	/**
 	 * Describes the event with the same wording as the console: "registered", a text such
 	 * as "changed, status DOWN" after an update, or the cause of a departure, such as
-	 * "session expired". The reason of a failure follows in parentheses.
+	 * "session ended". The reason of a failure follows in parentheses.
 	 */
 	public String text() {
 		if (!hasLeft()) {
@@ -80,7 +80,7 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	public static String describeDeparture(String cause) {
 		return switch (cause) {
 			case "CLOSED" -> "stopped normally";
-			case "EXPIRED" -> "session expired";
+			case "EXPIRED" -> "session ended";
 			case "REMOVED" -> "znode deleted";
 			case "UNSEEN" -> "left while no registry server was connected";
 			default -> cause.toLowerCase(Locale.ROOT);

@@ -73,12 +73,21 @@ record ServiceReport(List<JsonObject> findings) {
 		if (reason == null || hasLevel(finding, "CRITICAL")) {
 			return describeOutage(finding.getInt("registered"), reason);
 		}
+		int count = reason.getInt("instances");
+		if ("LEFT".equals(reason.getString("cause"))) {
+			return "%d of %s %s stopped or died.".formatted(count,
+					Terminal.formatCount(count + finding.getInt("up"), "instance"), (count == 1) ? "has" : "have");
+		}
+		if ("REPLACED".equals(reason.getString("cause"))) {
+			return "%s %s still registered.".formatted(Terminal.formatCount(count, "replaced instance"),
+					(count == 1) ? "is" : "are");
+		}
 		int failed = finding.getInt("down") + finding.getInt("died");
 		String share = "%d of %s".formatted(failed, Terminal.formatCount(failed + finding.getInt("up"), "instance"));
-		if (reason.getInt("instances") == failed) {
+		if (count == failed) {
 			return "%s %s.".formatted(share, describeReason(reason));
 		}
-		return "%s are down or have died; %d %s.".formatted(share, reason.getInt("instances"), describeReason(reason));
+		return "%s are down or have died; %d %s.".formatted(share, count, describeReason(reason));
 	}
 
 	private static String describeOutage(int registered, @Nullable JsonObject reason) {

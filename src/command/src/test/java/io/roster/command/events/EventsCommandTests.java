@@ -61,7 +61,7 @@ class EventsCommandTests {
 					.replace("'AT'", "'" + at + "'"));
 		assertThat(this.server.run("events", "--host", "vm", "--since", "2h").lines()).satisfiesExactly(
 				(head) -> assertThat(head).startsWith("WHEN"),
-				(left) -> assertThat(left).endsWith("maps  VM:80 session expired"),
+				(left) -> assertThat(left).endsWith("maps  VM:80 session ended"),
 				(drained) -> assertThat(drained).endsWith("maps  VM:80 set to DRAINING, by ann"));
 		assertThat(this.server.run("events", "--host", "vm").lines()).last().asString().contains("raise --since");
 	}

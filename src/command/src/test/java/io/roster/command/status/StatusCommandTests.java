@@ -66,7 +66,9 @@ class StatusCommandTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			textBlock = """
 					1 | 2 of 3 instances fail their health check (status 503). | 'WARNING','up':1,'down':2,'reason':{'cause':'CHECK_FAILED','instances':2,'detail':'status 503'}
-					0 | 1 of 10 instances has died (session expired). | 'NOTICE','up':9,'died':1,'reason':{'cause':'DIED','instances':1,'detail':'EXPIRED'}
+					0 | 1 of 10 instances has died (session ended). | 'NOTICE','up':9,'died':1,'reason':{'cause':'DIED','instances':1,'detail':'EXPIRED'}
+					0 | 1 of 3 instances has stopped or died. | 'NOTICE','up':2,'reason':{'cause':'LEFT','instances':1,'detail':'EXPIRED'}
+					0 | 2 replaced instances are still registered. | 'NOTICE','up':2,'reason':{'cause':'REPLACED','instances':2}
 					1 | 3 of 4 instances are down or have died; 2 report themselves as down. | 'WARNING','up':1,'down':2,'died':1,'reason':{'cause':'OWN_STATUS','instances':2}
 					1 | 1 of 2 instances is down. | 'WARNING','up':1,'down':1,'reason':{'cause':'OF_A_LATER_RELEASE','instances':1}
 					2 | 0 of 2 instances are up. | 'CRITICAL','registered':2,'reason':null

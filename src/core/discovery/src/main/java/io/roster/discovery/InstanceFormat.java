@@ -256,6 +256,18 @@ public final class InstanceFormat {
 	}
 
 	/**
+	 * Returns whether the given data comes from {@link #write}, which repeats the id in
+	 * the payload. Spring Cloud ZooKeeper has the id of the application context there.
+	 * @param bytes the data of a znode
+	 * @return {@code true} for an instance of Roster's starter or of registry-server
+	 */
+	public static boolean isWrittenByRoster(byte[] bytes) {
+		return parseJsonObject(bytes).filter((root) -> readId(root) != null)
+			.filter((root) -> root.path("id").equals(root.path("payload").path("id")))
+			.isPresent();
+	}
+
+	/**
 	 * Returns whether the status has been set by an {@link InstanceEdit}. The status
 	 * alone does not reveal this if the edit did not change its value.
 	 * @param bytes the data of a znode
