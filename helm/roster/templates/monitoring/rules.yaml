@@ -18,6 +18,7 @@ spec:
           "name" "RosterNoQuorum"
           "severity" "critical"
           "for" "30s"
+          "window" 10
           "expr" (printf "max(roster_discovery_connected{%s}) == 0" $registry)
           "summary" "No replica of the registry has a connection to the ensemble."
           "description"
@@ -27,16 +28,20 @@ spec:
           "name" "RosterMirrorStale"
           "severity" "warning"
           "for" "2m"
+          "window" 10
           "expr" (printf "max by (pod) (roster_discovery_snapshot_stale{%s}) == 1" $registry)
           "summary" "{{ $labels.pod }} has not heard of the ensemble for two minutes."
           "description" "What it answers is as old as its metric roster_discovery_snapshot_age_seconds says.") }}
+        {{- /* Only failed scrapes count as a recurring fault: the series are also missing while Prometheus is down. */}}
         {{- range list "registry-server" "lock-service" }}
         {{- include "roster.alert" (dict
           "root" $
           "name" (printf "Roster%sDown" (. | replace "-" " " | title | nospace))
           "severity" "critical"
           "for" "1m"
+          "window" 10
           "expr" (printf "(count(up{%s, app_kubernetes_io_name=%q} == 1) or vector(0)) == 0" $select .)
+          "fault" (printf "max(up{%s, app_kubernetes_io_name=%q}) == 0" $select .)
           "summary" (printf "No replica of %s answers." .)
           "description"
             "Applications with Roster's starter go on with what they know; everything else that calls it fails.") }}
@@ -53,20 +58,27 @@ spec:
             (printf "/ sum by (app_kubernetes_io_name) (rate(%s[5m])) > 0.05" $allRequests))
           "summary" "More than one in twenty requests to {{ $labels.app_kubernetes_io_name }} fails."
           "description" "503 is what is answered while there is no quorum; look for that first.") }}
+        {{- $down := printf "max by (service, exported_service) (roster_services_down{%s}) > 0" $registry }}
+        {{- $degraded := printf "max by (service, exported_service) (roster_services_degraded{%s}) > 0" $registry }}
         {{- include "roster.alert" (dict
           "root" $
           "name" "RosterServiceDown"
           "severity" "critical"
           "for" "2m"
-          "expr" (printf "max by (service, exported_service) (roster_services_down{%s}) > 0" $registry)
+          "window" 10
+          "expr" $down
           "summary" "No instance of {{ or $labels.exported_service $labels.service }} is up."
           "description" "The command roster status names the reason.") }}
+        {{- /* The two gauges take turns, so both count. A quarter of the window is the five minutes of waiting. */}}
         {{- include "roster.alert" (dict
           "root" $
           "name" "RosterServiceDegraded"
           "severity" "warning"
-          "for" "5m"
-          "expr" (printf "max by (service, exported_service) (roster_services_degraded{%s}) > 0" $registry)
+          "for" "0s"
+          "expr" (include "roster.recurring" (dict
+            "fault" $degraded
+            "counted" (printf "%s or %s" $degraded $down)
+            "window" 20))
           "summary" (cat
             "{{ $value | humanizePercentage }} of the instances"
             "of {{ or $labels.exported_service $labels.service }} are down or have died.")
@@ -76,6 +88,7 @@ spec:
           "name" "RosterServiceFailing"
           "severity" "critical"
           "for" "2m"
+          "window" 10
           "expr" (printf "max by (service, exported_service) (roster_calls_failing{%s}) > 0" $registry)
           "summary" (cat
             "Callers see about {{ $value | humanizePercentage }} of their requests"
@@ -86,6 +99,7 @@ spec:
           "name" "RosterInstanceSick"
           "severity" "warning"
           "for" "2m"
+          "window" 10
           "expr" (printf "max by (service, exported_service) (roster_calls_sick{%s}) > 0" $registry)
           "summary"
             "Most callers have ejected an instance of {{ or $labels.exported_service $labels.service }} that is UP."
@@ -95,10 +109,12 @@ spec:
           "name" "RosterLongWaits"
           "severity" "warning"
           "for" "30s"
+          "window" 10
           "expr" (cat
             (printf "max(roster_locks_waiting_longest_seconds{%s}) > 60 or" $locks)
             (printf "histogram_quantile(0.95, sum by (le) (rate(roster_locks_wait_seconds_bucket{%s}[10m])))" $locks)
             "> 60")
+          "fault" (printf "max(roster_locks_waiting_longest_seconds{%s}) > 60" $locks)
           "summary" "Clients wait for a lock for more than a minute."
           "description" "Somebody holds a lock for long, or more ask for one than can have it.") }}
         {{- include "roster.alert" (dict
@@ -106,6 +122,7 @@ spec:
           "name" "RosterDeadlock"
           "severity" "warning"
           "for" "1m"
+          "window" 10
           "expr" (printf "max(roster_locks_deadlocks{%s}) > 0" $locks)
           "summary" "Owners of locks wait for each other."
           "description" "They wait until a lease of one of them ends.") }}
@@ -123,6 +140,7 @@ spec:
           "name" "RosterLimitNear"
           "severity" "warning"
           "for" "2m"
+          "window" 10
           "expr" (printf "max by (app_kubernetes_io_name, limit, principal) (roster_limits_usage{%s}) >= 0.8" $select)
           "summary" (cat
             "{{ with $labels.principal }}The principal {{ . }} uses {{ $value | humanizePercentage }} of its share"
@@ -144,6 +162,7 @@ spec:
           "name" "RosterServiceOnReserve"
           "severity" "warning"
           "for" "1m"
+          "window" 10
           "expr" (cat
             (printf "max by (service, exported_service) (roster_reserve_used{%s}) == 1 and" $registry)
             (printf "min by (service, exported_service) (min_over_time(roster_reserve_used{%s}[1d])) == 0" $registry))
@@ -154,6 +173,7 @@ spec:
           "name" "RosterConfigRefused"
           "severity" "warning"
           "for" "5m"
+          "window" 20
           "expr" (printf "max(roster_config_refused{%s}) > 0" $registry)
           "summary" "Instances refuse stored configuration values."
           "description" "They run with the last good values, but their next start may fail.") }}
@@ -201,12 +221,15 @@ spec:
         {{- end }}
         {{- if not .Values.externalEnsemble.connectString }}
         {{- $serverCount := add .Values.zookeeper.members (int .Values.zookeeper.observers) }}
+        {{- /* Each pod counts on its own, so that the restarts of a rolling upgrade do not add up. */}}
+        {{- $silent := printf "max by (pod) (up{%s}) == 0" $servers }}
+        {{- $crashing := include "roster.recurring" (dict "fault" $silent "window" 20) }}
         {{- include "roster.alert" (dict
           "root" $
           "name" "RosterMemberDown"
           "severity" "warning"
           "for" "5m"
-          "expr" (printf "(count(up{%s} == 1) or vector(0)) < %d" $servers $serverCount)
+          "expr" (printf "(count(up{%s} == 1) or vector(0)) < %d or count(%s)" $servers $serverCount $crashing)
           "summary" "A member or an observer of the ensemble does not answer."
           "description" "The ensemble goes on while a majority of the members is there.") }}
         {{- /* ZooKeeper 3.10 adds _total to its counters, and moves the unit to the end of the JVM's metrics. */}}
@@ -225,6 +248,7 @@ spec:
           "name" "RosterSlowDisk"
           "severity" "warning"
           "for" "10m"
+          "window" 40
           "expr" (printf "max by (pod) (fsynctime{%s, quantile=\"0.5\"}) > 100" $members)
           "summary" "Half of the writes of {{ $labels.pod }} wait for its disk for more than 100 ms."
           "description" "Every write waits for the transaction logs of a majority.") }}
@@ -253,10 +277,27 @@ spec:
           "description" "A member that cannot write stops.") }}
         {{- end }}
 {{- end }}
-{{- /* Renders an alerting rule. Arguments: root, name, severity, for, expr, summary, description. */}}
+{{- /*
+Renders an expression that also holds in the pauses of a fault: the fault was seen in the last three minutes, and for
+more than a quarter of the window. The three minutes let RosterServiceDegraded last until RosterServiceDown fires.
+Arguments: fault, window (in minutes, of four steps each), and optionally counted (what fills the window).
+*/}}
+{{- define "roster.recurring" -}}
+max_over_time(({{ .fault }})[3m:15s]) and count_over_time(({{ .counted | default .fault }})[{{ .window }}m:15s]) > {{ .window }}
+{{- end }}
+{{- /*
+Renders an alerting rule. Arguments: root, name, severity, for, expr, summary, description.
+With the argument window, the pauses of a recurring fault do not reset "for". The fault is expr, or the argument fault.
+The window must be at least four times "for", or a single fault that is shorter than "for" raises the alert.
+*/}}
 {{- define "roster.alert" }}
+        {{- $expr := .expr }}
+        {{- if .window }}
+        {{- $recurring := include "roster.recurring" (dict "fault" (.fault | default .expr) "window" .window) }}
+        {{- $expr = printf "(%s) or (%s)" .expr $recurring }}
+        {{- end }}
         - alert: {{ .name }}
-          expr: {{ .expr | quote }}
+          expr: {{ $expr | quote }}
           for: {{ .for }}
           labels:
             severity: {{ .severity }}
