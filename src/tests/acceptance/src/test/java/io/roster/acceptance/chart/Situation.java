@@ -5,17 +5,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import org.yaml.snakeyaml.Yaml;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Stretches two scrapes over time, and runs the chart's alerts on these series with
+ * Stretches scrapes over time, and runs the chart's alerts on these series with
  * {@code promtool test rules}. The first scrape lasts until the situation begins.
  */
 final class Situation {
@@ -31,15 +33,18 @@ final class Situation {
 	/** Longer than any rule needs to fire. */
 	private static final Duration LENGTH = Duration.ofMinutes(70);
 
+	private static final int STEPS = (int) LENGTH.dividedBy(INTERVAL) + 1;
+
 	private final Scrape before;
 
-	private final Scrape during;
+	/** What each scrape finds, from the beginning of the situation. */
+	private final List<Scrape> scrapes;
 
 	private final Duration period;
 
-	private Situation(Scrape before, Scrape during, Duration period) {
+	private Situation(Scrape before, List<Scrape> scrapes, Duration period) {
 		this.before = before;
-		this.during = during;
+		this.scrapes = scrapes;
 		this.period = period;
 	}
 
@@ -47,12 +52,30 @@ final class Situation {
 	 * Creates a situation in which all series change once, and then keep their values.
 	 */
 	static Situation once(Scrape before, Scrape during) {
-		return new Situation(before, during, LENGTH.plus(INTERVAL));
+		return every(LENGTH.plus(INTERVAL), before, during);
 	}
 
 	/** Creates a situation in which the counters grow again in each period. */
 	static Situation every(Duration period, Scrape before, Scrape during) {
-		return new Situation(before, during, period);
+		return new Situation(before, Collections.nCopies(STEPS, during), period);
+	}
+
+	/** Creates a situation that goes through phases once, and then is as before. */
+	static Situation passing(Scrape before, Phase... phases) {
+		return of(before, Stream.concat(Stream.of(phases), Stream.of(new Phase(LENGTH.plus(INTERVAL), before))));
+	}
+
+	/** Creates a situation that goes through phases again and again. */
+	static Situation flapping(Scrape before, Phase... phases) {
+		return of(before, Collections.nCopies(STEPS, List.of(phases)).stream().flatMap(List::stream));
+	}
+
+	private static Situation of(Scrape before, Stream<Phase> phases) {
+		List<Scrape> scrapes = phases
+			.flatMap((phase) -> Collections.nCopies((int) phase.length().dividedBy(INTERVAL), phase.scrape()).stream())
+			.limit(STEPS)
+			.toList();
+		return new Situation(before, scrapes, LENGTH.plus(INTERVAL));
 	}
 
 	/** Asserts that an alert is silent before the situation, and fires after a time. */
@@ -60,6 +83,26 @@ final class Situation {
 		String firing = "group(ALERTS{alertstate='firing', alertname='%s'})".formatted(alert);
 		run(List.of(expect(firing, BEGIN.minus(INTERVAL), List.of()),
 				expect(firing, BEGIN.plus(after), List.of(Map.of("labels", "{}", "value", 1)))));
+	}
+
+	/** Asserts that, at each moment of a span, an alert whose name matches fires. */
+	void assertFiresThroughout(String alerts, Duration from, Duration to) throws IOException, InterruptedException {
+		run(List.of(expectNever("absent(%s)".formatted(firing(alerts)), from, to)));
+	}
+
+	/** Asserts that no alert whose name matches fires from a time on. */
+	void assertNoneFires(String alerts, Duration from) throws IOException, InterruptedException {
+		run(List.of(expectNever(firing(alerts), from, LENGTH)));
+	}
+
+	private static String firing(String alerts) {
+		return "ALERTS{alertstate='firing', alertname=~'%s'}".formatted(alerts);
+	}
+
+	private static Map<String, ?> expectNever(String expression, Duration from, Duration to) {
+		return expect(
+				"count_over_time((%s)[%ds:%s])".formatted(expression, to.minus(from).toSeconds(), EVALUATION_INTERVAL),
+				BEGIN.plus(to), List.of());
 	}
 
 	/** Asserts that no alert is pending or firing at any time. */
@@ -103,7 +146,7 @@ final class Situation {
 
 	private List<Map<String, String>> seriesFor(String rules) {
 		List<Map<String, String>> input = new ArrayList<>();
-		for (String series : this.before.and(this.during).samples().keySet()) {
+		for (String series : this.scrapes.stream().distinct().reduce(this.before, Scrape::and).samples().keySet()) {
 			if (rules.contains(Scrape.metricOf(series))) {
 				input.add(Map.of("series", series, "values", valuesBefore(series) + " " + valuesDuring(series)));
 			}
@@ -118,18 +161,23 @@ final class Situation {
 	}
 
 	private String valuesDuring(String series) {
-		Double value = this.during.samples().get(series);
-		if (value == null) {
-			return "stale";
-		}
 		boolean counter = Scrape.metricOf(series).matches(".*_(total|count|sum|bucket)");
-		double growth = counter ? value - this.before.samples().getOrDefault(series, 0.0) : 0;
 		StringJoiner values = new StringJoiner(" ");
-		for (long step = 0; step <= LENGTH.dividedBy(INTERVAL); step++) {
+		for (int step = 0; step < STEPS; step++) {
+			Double value = this.scrapes.get(step).samples().get(series);
+			if (value == null) {
+				values.add("stale");
+				continue;
+			}
+			double growth = counter ? value - this.before.samples().getOrDefault(series, 0.0) : 0;
 			long repetitions = INTERVAL.multipliedBy(step).dividedBy(this.period);
 			values.add(String.valueOf(value + growth * repetitions));
 		}
 		return values.toString();
+	}
+
+	/** A time in which each scrape finds the same. */
+	record Phase(Duration length, Scrape scrape) {
 	}
 
 }
