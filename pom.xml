@@ -542,7 +542,7 @@
       <!-- ./mvnw -Preference writes the generated parts of the manual. The same tests check them with -Pslow. -->
       <id>reference</id>
       <properties>
-        <test>HttpSurfaceTests#theReferencePage*,OperationsTests#theReferencePage*,PropertiesPageTests,ReferencePageTests,ResultsChartTests</test>
+        <test>HttpSurfaceTests#theReferencePage*,OperationsTests#theReferencePage*,PackagedMonitoringTests,PropertiesPageTests,ReferencePageTests,ResultsChartTests</test>
         <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
         <test.excluded>jazzer</test.excluded>
         <reference.write>true</reference.write>

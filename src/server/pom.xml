@@ -191,6 +191,14 @@
                       <dst>/usr/share/roster/jvm.flags</dst>
                     </data>
                     <data>
+                      <type>directory</type>
+                      <src>${project.basedir}/src/packages/monitoring</src>
+                      <mapper>
+                        <type>perm</type>
+                        <prefix>/usr/share/roster/monitoring</prefix>
+                      </mapper>
+                    </data>
+                    <data>
                       <type>file</type>
                       <src>${project.basedir}/src/packages/fast-start</src>
                       <dst>/usr/share/roster/fast-start</dst>

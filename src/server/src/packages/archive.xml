@@ -5,6 +5,12 @@
     <format>tar.gz</format>
   </formats>
   <baseDirectory>roster-${project.version}</baseDirectory>
+  <fileSets>
+    <fileSet>
+      <directory>src/packages/monitoring</directory>
+      <outputDirectory>monitoring</outputDirectory>
+    </fileSet>
+  </fileSets>
   <files>
     <file>
       <source>target/roster.jar</source>
