@@ -49,6 +49,8 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
 @Slf4j
 final class CheckRounds implements SmartLifecycle {
 
+	private static final int LASTING_ANSWERS = 8;
+
 	private static final Duration SLOW_CALL_THRESHOLD = Duration.ofSeconds(1);
 
 	/**
@@ -248,6 +250,8 @@ final class CheckRounds implements SmartLifecycle {
 
 		private int consecutiveResults;
 
+		private int differingAnswers;
+
 		/** The {@link System#nanoTime()} of the first of the consecutive results. */
 		private long stateSinceNanos;
 
@@ -407,19 +411,23 @@ final class CheckRounds implements SmartLifecycle {
 			this.lastState = result.state();
 			scheduleNextRun(critical, callDuration, runStartNanos);
 			int needed = critical ? this.probe.failures() : this.probe.successes();
-			boolean isDue = this.consecutiveResults >= needed && isNew(result);
+			boolean hasNewAnswer = recordAnswer(result);
+			boolean isNewResult = this.check.state() != result.state() || this.check.reports() == 0 || hasNewAnswer;
+			boolean isDue = this.consecutiveResults >= needed && isNewResult;
 			if (isDue && !CheckRounds.this.massFailure.includes(this) && !hasSteppedAside()) {
 				storeResult(result);
 			}
 		}
 
 		/**
-		 * The findings depend on whether a failing instance still answers, so that change
-		 * is stored, too.
+		 * The findings depend on whether a failing instance still answers. An overloaded
+		 * instance alternates, so only a lasting change is stored.
 		 */
-		private boolean isNew(ProbeResult result) {
-			return this.check.state() != result.state() || this.check.reports() == 0
-					|| ProbeResult.hasStatusCode(this.check.output()) != ProbeResult.hasStatusCode(result.output());
+		private boolean recordAnswer(ProbeResult result) {
+			boolean differs = ProbeResult.hasStatusCode(this.check.output()) != ProbeResult
+				.hasStatusCode(result.output());
+			this.differingAnswers = differs ? this.differingAnswers + 1 : 0;
+			return this.differingAnswers >= LASTING_ANSWERS;
 		}
 
 		private void recordConnection(ProbeResult result) {

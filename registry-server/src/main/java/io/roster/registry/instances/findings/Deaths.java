@@ -49,27 +49,27 @@ final class Deaths {
 		}
 	}
 
-	void leave(HistoryEvent departure, boolean isDeath) {
-		Instant earliest = departure.at().minus(REPLACEMENT);
-		HistoryEvent ownJoin = this.joinsByPath.get(departure.path());
-		if (ownJoin != null) {
-			this.spares.take(ownJoin);
-			Instant afterOwnStart = ownJoin.at().plus(SAME_START);
-			earliest = afterOwnStart.isAfter(earliest) ? afterOwnStart : earliest;
-		}
+	/**
+	 * Adds a departure.
+	 * @param lostAt when the instance was lost: before its departure if it had failed
+	 */
+	void leave(HistoryEvent departure, Instant lostAt, boolean isDeath) {
+		HistoryEvent ownJoin = this.joinsByPath.remove(departure.path());
+		this.spares.take(ownJoin);
+		Instant earliest = earliestReplacement((ownJoin != null) ? ownJoin.at() : null, lostAt);
 		boolean isReplaced = this.spares.takeAt(departure.endpoint()) || this.spares.takeNewestAfter(earliest);
 		if (!isReplaced) {
 			(isDeath ? this.deaths : this.stops).add(departure);
 		}
 	}
 
-	/** Takes a departure back, and returns {@code false} if it is already replaced. */
-	boolean withdraw(HistoryEvent departure) {
-		return this.deaths.take(departure);
-	}
-
-	boolean isReplaced(HistoryEvent departure) {
-		return !this.deaths.byTime.contains(departure);
+	/** Returns the time after which a new instance may replace one that is lost. */
+	static Instant earliestReplacement(@Nullable Instant joinedAt, Instant lostAt) {
+		Instant earliest = lostAt.minus(REPLACEMENT);
+		if (joinedAt != null && joinedAt.plus(SAME_START).isAfter(earliest)) {
+			earliest = joinedAt.plus(SAME_START);
+		}
+		return earliest.isBefore(lostAt) ? earliest : lostAt;
 	}
 
 	/** Returns the departures after a time, oldest first. */

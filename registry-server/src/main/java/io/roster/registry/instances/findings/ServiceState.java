@@ -94,18 +94,14 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 
 	private List<Reason> findDown(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults) {
 		List<Reason> down = new ArrayList<>();
-		Instant lastStart = registered.stream()
-			.filter(ServiceState::isUp)
-			.map(Instance::registeredAt)
-			.filter(Objects::nonNull)
-			.max(Comparator.naturalOrder())
-			.orElse(null);
+		Replacements replacements = new Replacements(registered.stream().filter(ServiceState::isUp).toList(),
+				this.timeline, this.now);
 		for (Instance instance : registered) {
 			StatusReason fault = faults.apply(instance);
 			if (fault == null || isStarting(instance)) {
 				continue;
 			}
-			if (lastStart != null && fault.lacksAnswer() && isReplaced(instance, fault, lastStart)) {
+			if (replacements.take(instance, fault)) {
 				down.add(new Reason(Cause.REPLACED, 1, null, fault.since()));
 			}
 			else if (fault.cause() == StatusReason.Cause.CHECK_FAILED) {
@@ -116,17 +112,6 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 			}
 		}
 		return down;
-	}
-
-	/**
-	 * The events of an old failure are gone, so any instance that has started since may
-	 * be its replacement.
-	 */
-	private boolean isReplaced(Instance instance, StatusReason fault, Instant lastStart) {
-		Instant since = fault.since();
-		return this.timeline.isReplaced(instance.path(), this.now)
-			.orElseGet(() -> since != null && lastStart.isAfter(since.minus(Deaths.REPLACEMENT))
-					&& !isWithin(Timeline.DEATH_PERIOD, since));
 	}
 
 	private boolean isStarting(Instance instance) {

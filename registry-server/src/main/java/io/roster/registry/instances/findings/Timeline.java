@@ -6,28 +6,22 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.HistoryEvent.Cause;
 import io.roster.registry.instances.history.HistoryEvent.Change;
-import io.roster.registry.instances.registration.StatusReason;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the recent events of one service say about its instances: which have died, and
  * since when the others are not up.
- * <p>
- * An instance with a health check stays registered when it is killed. So the failure of
- * its check is its departure, which a new instance can replace, until the check passes
- * again or the registration ends.
  */
 final class Timeline {
 
 	/** How long a death is reported. */
-	static final Duration DEATH_PERIOD = Duration.ofHours(1);
+	private static final Duration DEATH_PERIOD = Duration.ofHours(1);
 
 	/** How far back the events must reach. */
 	static final Duration LENGTH = DEATH_PERIOD.plus(Deaths.REPLACEMENT);
@@ -39,13 +33,11 @@ final class Timeline {
 
 	private final Map<String, HistoryEvent> lastMoveByEndpoint = new HashMap<>();
 
+	private final Map<String, HistoryEvent> firstEventByEndpoint = new HashMap<>();
+
 	private final Set<String> pathsThatWereUp = new HashSet<>();
 
 	private final Set<String> failingPaths = new HashSet<>();
-
-	private final Set<String> startingPaths = new HashSet<>();
-
-	private final Map<String, HistoryEvent> failedChecksByPath = new HashMap<>();
 
 	private final Map<String, Instant> notUpSinceByPath = new HashMap<>();
 
@@ -54,22 +46,19 @@ final class Timeline {
 	/** Adds the next event, in the order of the history. */
 	void add(HistoryEvent event) {
 		this.lastEvent = event;
+		this.firstEventByEndpoint.putIfAbsent(event.endpoint(), event);
 		if (event.change() == Change.JOINED && !isSecondZnode(event)) {
 			this.deaths.join(event);
 		}
 		if (event.change() != Change.LEFT) {
 			recordStatus(event);
-			recordCheck(event);
 			return;
 		}
-		HistoryEvent failedCheck = this.failedChecksByPath.remove(event.path());
-		boolean isReplaced = failedCheck != null && !this.deaths.withdraw(failedCheck);
-		if (!isSecondZnode(event) && !isReplaced) {
-			this.deaths.leave(event, isDeath(event));
+		if (!isSecondZnode(event)) {
+			this.deaths.leave(event, lossTime(event), isDeath(event));
 		}
 		// In Curator's layout, a restarted instance can have the same path.
 		this.pathsThatWereUp.remove(event.path());
-		this.startingPaths.remove(event.path());
 		this.failingPaths.remove(event.path());
 		this.notUpSinceByPath.remove(event.path());
 	}
@@ -101,29 +90,6 @@ final class Timeline {
 		}
 	}
 
-	private void recordCheck(HistoryEvent event) {
-		String path = event.path();
-		if (isUp(event)) {
-			this.startingPaths.remove(path);
-			HistoryEvent failedCheck = this.failedChecksByPath.remove(path);
-			if (failedCheck != null && !this.deaths.withdraw(failedCheck)) {
-				this.deaths.join(event);
-			}
-		}
-		else if (event.change() == Change.JOINED) {
-			this.startingPaths.add(path);
-		}
-		else if (isFailedCheck(event) && !this.startingPaths.contains(path)
-				&& this.failedChecksByPath.putIfAbsent(path, event) == null) {
-			this.deaths.leave(event, true);
-		}
-	}
-
-	private static boolean isFailedCheck(HistoryEvent event) {
-		HistoryEvent.Reason reason = event.reason();
-		return reason != null && reason.cause().equals(StatusReason.Cause.CHECK_FAILED.name());
-	}
-
 	private static boolean isUp(HistoryEvent event) {
 		return event.status() == null || event.status().equals(InstanceStatus.UP.name());
 	}
@@ -136,25 +102,25 @@ final class Timeline {
 		return departure.cause() == Cause.EXPIRED && (isUp(departure) || this.failingPaths.contains(departure.path()));
 	}
 
+	private Instant lossTime(HistoryEvent departure) {
+		if (!this.failingPaths.contains(departure.path())) {
+			return departure.at();
+		}
+		return this.notUpSinceByPath.getOrDefault(departure.path(), departure.at());
+	}
+
+	/** Returns whether the events show an instance at the endpoint before a time. */
+	boolean wasRegisteredBefore(String endpoint, Instant time) {
+		HistoryEvent first = this.firstEventByEndpoint.get(endpoint);
+		return first != null && (first.change() != Change.JOINED || !first.at().isAfter(time));
+	}
+
 	/**
 	 * Returns the departures of the last hour that were not announced, and have no
 	 * replacement.
 	 */
 	List<HistoryEvent> losses(Instant now) {
-		return this.deaths.after(now.minus(DEATH_PERIOD))
-			.stream()
-			.filter((event) -> event.change() == Change.LEFT)
-			.toList();
-	}
-
-	/**
-	 * Returns whether a new instance has replaced one whose check fails.
-	 * @return nothing if the check has not begun to fail in the last hour
-	 */
-	Optional<Boolean> isReplaced(String path, Instant now) {
-		return Optional.ofNullable(this.failedChecksByPath.get(path))
-			.filter((failedCheck) -> failedCheck.at().isAfter(now.minus(DEATH_PERIOD)))
-			.map(this.deaths::isReplaced);
+		return this.deaths.after(now.minus(DEATH_PERIOD));
 	}
 
 	/**

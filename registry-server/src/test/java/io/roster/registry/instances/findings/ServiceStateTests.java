@@ -100,11 +100,16 @@ class ServiceStateTests {
 							and its replaced entry expires      | join ab, 1h, kill a, join c, 30m, die a          |
 							and its entry expires               | join ab, 1h, kill a, 30m, die a                  | WARNING 1 DIED 1
 							and its entry is removed            | join ab, 1h, kill a, 30m, stop a                 |
-							and a neighbour is deployed         | join ab, 1h, kill a, 5m, stop b, join c          | WARNING 1 CHECK_FAILED 1
+							and a neighbour is restarted        | join ab, 1h, kill a, 5m, stop b, join B          | WARNING 1 CHECK_FAILED 1
 							two are killed, and one is replaced | join abc, 1h, kill ab, join d                    | WARNING 1 CHECK_FAILED 1
 							a replaced instance still answers   | join ab, 1h, fail a, join c                      | WARNING 1 CHECK_FAILED 1
 							a recovery replaces no dead one     | join abc, 1h, kill a, die b, recover a           | WARNING 1 DIED 1
 							a new instance never answers        | join a, 1h, start b, kill b, 6m                  | WARNING 1 CHECK_FAILED 1
+							its replacement never comes up      | join abc, 1h, kill ab, start de, 6m              | WARNING 4 CHECK_FAILED 4
+							most stay missing for long          | join abcd, 1h, kill abc, join e, 3h              | WARNING 2 CHECK_FAILED 2
+							it is killed soon after the start   | join ab, 1m, kill a, 3h                          | WARNING 1 CHECK_FAILED 1
+							a sick one takes no replacement     | join abcd, 1h, join e, fail a, 20s, die b        | NOTICE 1 CHECK_FAILED 1
+							its replacement is deployed         | join ab, 1h, kill a, join c, 9m, stop c, join d  | NOTICE 0 REPLACED 1
 							""")
 	void findsWhatIsNotPlanned(String situation, String steps, @Nullable String expected) {
 		for (String step : steps.split(", ")) {
