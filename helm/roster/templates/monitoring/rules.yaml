@@ -70,15 +70,15 @@ spec:
           "summary" "No instance of {{ or $labels.exported_service $labels.service }} is up."
           "description" "The command roster status names the reason.") }}
         {{- /* The two gauges take turns, so both count. A quarter of the window is the five minutes of waiting. */}}
+        {{- $either := printf "%s or %s" $degraded $down }}
+        {{- $impaired := include "roster.recurring" (dict "fault" $degraded "counted" $either "window" 20) }}
+        {{- /* Two minutes must be of this gauge, because a service passes through it when it recovers from an outage. */}}
         {{- include "roster.alert" (dict
           "root" $
           "name" "RosterServiceDegraded"
           "severity" "warning"
           "for" "0s"
-          "expr" (include "roster.recurring" (dict
-            "fault" $degraded
-            "counted" (printf "%s or %s" $degraded $down)
-            "window" 20))
+          "expr" (printf "%s and count_over_time((%s)[20m:15s]) > 8" $impaired $degraded)
           "summary" (cat
             "{{ $value | humanizePercentage }} of the instances"
             "of {{ or $labels.exported_service $labels.service }} are down or have died.")

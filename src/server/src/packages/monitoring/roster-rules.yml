@@ -64,7 +64,8 @@ groups:
   - alert: RosterServiceDegraded
     expr: max_over_time((max by (service) (roster_services_degraded{job=~"roster|roster-registry-server"}) > 0)[3m:15s])
       and count_over_time((max by (service) (roster_services_degraded{job=~"roster|roster-registry-server"}) > 0
-      or max by (service) (roster_services_down{job=~"roster|roster-registry-server"}) > 0)[20m:15s]) > 20
+      or max by (service) (roster_services_down{job=~"roster|roster-registry-server"}) > 0)[20m:15s]) > 20 and count_over_time((max
+      by (service) (roster_services_degraded{job=~"roster|roster-registry-server"}) > 0)[20m:15s]) > 8
     for: 0s
     labels:
       severity: warning

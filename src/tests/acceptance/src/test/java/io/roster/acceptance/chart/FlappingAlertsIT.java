@@ -59,6 +59,11 @@ class FlappingAlertsIT {
 	}
 
 	@Test
+	void theRecoveryFromAnOutageRaisesNoWarning() throws Exception {
+		Situation.passing(UP, seconds(600, DOWN), seconds(90, DEGRADED)).assertNoneFires("RosterServiceDegraded", ZERO);
+	}
+
+	@Test
 	void aCrashWithAQuickRestartRaisesNoAlert() throws Exception {
 		Situation.passing(UP, seconds(105, DOWN)).assertNoneFires("RosterService.+", ZERO);
 		Situation.passing(UP, seconds(285, DEGRADED)).assertNoneFires("RosterService.+", ZERO);
