@@ -13,6 +13,7 @@ import {
   liveData,
   endpointsOf,
   endpointsByService,
+  lanesByService,
 } from '../model.js';
 import { callFindings } from '../calls/reports.js';
 import { locksWithLongWaits, waited } from '../locks/long-waits.js';
@@ -23,6 +24,7 @@ import { countVoters } from '../shared/members.js';
 import { describeOpenAccess } from './access.js';
 import { describeLimit } from './limits.js';
 import { findingsOfLevel } from './service-findings.js';
+import { TONES } from './tones.js';
 import '../shared/ensemble-messages.js';
 
 addMessages({
@@ -64,6 +66,8 @@ addMessages({
     'attention.centre': 'The list of reserve instances from the data centre {name} has not been ' +
       'updated since {at}. Roster keeps the last list.',
     'attention.centre.many': 'The reserve instances from {count} data centres are not updated:',
+    'attention.share': 'The lane {name} has a share of {percent}%, and no instance is up in it.',
+    'attention.share.many': '{count} lanes have a share, and no instance is up in them:',
     'attention.import': 'The import of {name} fails: {reason}. Roster keeps the instances that ' +
       'it imported last.',
     'attention.import.many': '{count} imports from other registries fail:',
@@ -105,6 +109,8 @@ addMessages({
     'attention.reserve.many': '{count} 个服务正在使用备用实例：',
     'attention.centre': '来自数据中心 {name} 的备用实例列表自 {at} 起未更新：保留最后已知的实例。',
     'attention.centre.many': '{count} 个备用实例列表未更新：',
+    'attention.share': '泳道 {name} 的流量比例为 {percent}%，但其中没有可用实例。',
+    'attention.share.many': '{count} 条泳道分配了流量，但没有可用实例：',
     'attention.import': '导入失败：{name}（{reason}）。保留最后已知的实例。',
     'attention.import.many': '{count} 项导入失败：',
     'attention.source': '{url} 的 {service}',
@@ -122,14 +128,7 @@ const MAX_SEPARATE_FAILURES = 3;
 /** The number of items that a combined problem names. */
 const MAX_NAMED_ITEMS = 3;
 
-/**
- * The kinds of warnings, which follow the findings about the ensemble. What operators have done on
- * purpose comes last.
- */
-const WARNINGS_BY_URGENCY = [
-  ...['nolocks', 'limit', 'degraded', 'flapping', 'suspects', 'reserve', 'unreachable', 'wait'],
-  ...['refused', 'import', 'centre', 'open', 'outage', 'even', 'reduced', 'out', 'host'],
-];
+const KINDS_BY_URGENCY = Object.keys(TONES);
 
 /** The server's warnings about unprotected access, in English. Only operators may read them. */
 let accessWarnings = [];
@@ -172,12 +171,12 @@ async function refresh(role, path, store) {
  * list. Returns an array with that problem, or an empty array if there are no items. Each item has
  * a name, an href, and the values for its message.
  */
-function summarize(tone, kind, items, listHref, count = items.length) {
+function summarize(kind, items, listHref, count = items.length) {
   if (items.length === 0) {
     return [];
   }
   if (items.length === 1) {
-    return [{ kind, tone, text: t('attention.' + kind, items[0]), href: items[0].href }];
+    return [{ kind, text: t('attention.' + kind, items[0]), href: items[0].href }];
   }
   const names = items
     .slice(0, MAX_NAMED_ITEMS)
@@ -186,7 +185,7 @@ function summarize(tone, kind, items, listHref, count = items.length) {
     names.push(t('attention.more', { count: count - names.length }));
   }
   const text = t('attention.' + kind + '.many', { count }) + ' ' + names.join(t('list.and'));
-  return [{ kind, tone, text, href: listHref }];
+  return [{ kind, text, href: listHref }];
 }
 
 /**
@@ -200,6 +199,7 @@ export function findProblems() {
     ...takenOutProblems(),
     ...callProblems(),
     ...reserveProblems(),
+    ...shareProblems(),
     ...importProblems(),
     ...lockProblems(),
     ...limitProblems(),
@@ -207,11 +207,23 @@ export function findProblems() {
     ...configurationProblems(),
     ...accessProblems(),
   ];
-  const rank = ({ kind }) => WARNINGS_BY_URGENCY.indexOf(kind.split(' ')[0]);
-  return [
-    ...found.filter(({ tone }) => tone === 'bad'),
-    ...found.filter(({ tone }) => tone !== 'bad').sort((a, b) => rank(a) - rank(b)),
-  ];
+  const kindOf = ({ kind }) => kind.split(' ')[0];
+  const rank = (problem) => KINDS_BY_URGENCY.indexOf(kindOf(problem));
+  return found
+    .map((problem) => ({ ...problem, tone: TONES[kindOf(problem)] }))
+    .sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns the problem of lanes that have a share of the requests, and no instance up. */
+function shareProblems() {
+  const served = [...lanesByService().values()]
+    .flat()
+    .filter(({ name }) => endpointsOf(name).some(({ up }) => up))
+    .map(({ lane }) => lane.toLowerCase());
+  const idle = [...liveData.shares]
+    .filter(([name, percent]) => liveData.loaded && percent > 0 && !served.includes(name))
+    .map(([name, percent]) => ({ name, percent, href: link('services') }));
+  return summarize('share', idle, link('services'));
 }
 
 /**
@@ -226,7 +238,7 @@ function configurationProblems() {
     reason: property.reason ?? t('author.noreason'),
     href: link('config', [property.application]),
   }));
-  return summarize('warn', 'refused', items, link('config'), count);
+  return summarize('refused', items, link('config'), count);
 }
 
 /** No instance is marked for such a failure, so only the tab of the calls shows it. */
@@ -238,12 +250,12 @@ function callProblems() {
   return [
     ...failures
       .slice(0, MAX_SEPARATE_FAILURES)
-      .flatMap((failure) => summarize('bad', 'failure', [failure])),
-    ...summarize('bad', 'failure', failures.slice(MAX_SEPARATE_FAILURES), listHref),
-    ...summarize('bad', 'sick', sick, listHref),
-    ...summarize('bad', 'cutoff', cutOff, listHref),
-    ...summarize('bad', 'failing', failing.map(withCallsTab), listHref),
-    ...summarize('bad', 'missing', missing, listHref),
+      .flatMap((failure) => summarize('failure', [failure])),
+    ...summarize('failure', failures.slice(MAX_SEPARATE_FAILURES), listHref),
+    ...summarize('sick', sick, listHref),
+    ...summarize('cutoff', cutOff, listHref),
+    ...summarize('failing', failing.map(withCallsTab), listHref),
+    ...summarize('missing', missing, listHref),
   ];
 }
 
@@ -258,13 +270,12 @@ function importProblems() {
       href: link('services', parts),
     };
   });
-  return summarize('warn', 'import', items, link('services'));
+  return summarize('import', items, link('services'));
 }
 
 function limitProblems() {
   return nearLimits.map((usage) => ({
     kind: ['limit', usage.limit ?? usage.text, usage.subject, usage.principal].join(' '),
-    tone: 'warn',
     text: describeLimit(usage),
     manualPage: 'reference/capacity.md#limits-that-come-suddenly',
   }));
@@ -273,7 +284,6 @@ function limitProblems() {
 function checkProblems() {
   return unreachableChecks.map((finding) => ({
     kind: 'unreachable ' + finding.replica,
-    tone: 'warn',
     text: t('attention.unreachable', finding),
     manualPage: 'reference/http-api.md#health-checks',
   }));
@@ -285,7 +295,6 @@ function accessProblems() {
   }
   return accessWarnings.map((warning) => ({
     kind: 'open ' + warning.code,
-    tone: 'warn',
     text: describeOpenAccess(warning),
     manualPage: 'how-to/secure.md',
   }));
@@ -305,15 +314,11 @@ function ensembleProblems() {
   const began =
     ended &&
     liveData.activity.find((entry) => entry.change === 'QUORUM_AWAY' && entry.since <= ended.at);
-  // A finding without a tone is only a notice, which the ensemble view shows.
-  const found = ensembleFindings(liveData.ensemble)
-    .filter(({ tone }) => tone)
-    .map(({ key, tone, detail, action }) => ({
-      kind: key,
-      tone,
-      text: detail + ' ' + action,
-      href: link('ensemble'),
-    }));
+  const found = ensembleFindings(liveData.ensemble).map(({ key, severity, detail, action }) => ({
+    kind: `ensemble-${severity} ${key}`,
+    text: detail + ' ' + action,
+    href: link('ensemble'),
+  }));
   const problems = [...found, ...staleData];
   if (quorum && began) {
     const outage = {
@@ -321,11 +326,11 @@ function ensembleProblems() {
       to: formatTime(ended.at),
       href: link('ensemble'),
     };
-    problems.push(...summarize('warn', 'outage', [outage]));
+    problems.push(...summarize('outage', [outage]));
   }
   if (all > 0 && all % 2 === 0) {
     const evenSize = { count: all, fewer: all - 1, href: link('ensemble', ['configuration']) };
-    problems.push(...summarize('warn', 'even', [evenSize]));
+    problems.push(...summarize('even', [evenSize]));
   }
   return problems;
 }
@@ -337,7 +342,6 @@ function staleDataProblems(stale, ageMs, at) {
   return [
     {
       kind: 'stale',
-      tone: 'bad',
       text: t('attention.stale', { span: formatDuration(ageMs + Date.now() - at) }),
       href: link('ensemble'),
     },
@@ -354,8 +358,7 @@ function lockProblems() {
     }
     return [
       {
-        kind: 'nolocks',
-        tone: 'warn',
+        kind: liveData.locks.gone ? 'locks-gone' : 'nolocks',
         text: t('attention.nolocks', { reason: liveData.locks.reason }),
         href: link('locks'),
       },
@@ -366,11 +369,11 @@ function lockProblems() {
     href: link('locks'),
   }));
   return [
-    ...summarize('bad', 'deadlock', deadlocks, link('locks')),
+    ...summarize('deadlock', deadlocks, link('locks')),
     ...blockingHolders()
       .slice(0, MAX_SEPARATE_HOLDERS)
-      .flatMap((holder) => summarize('warn', 'wait', [holder])),
-    ...summarize('warn', 'wait', blockingHolders().slice(MAX_SEPARATE_HOLDERS), link('locks')),
+      .flatMap((holder) => summarize('wait', [holder])),
+    ...summarize('wait', blockingHolders().slice(MAX_SEPARATE_HOLDERS), link('locks')),
   ];
 }
 
@@ -423,8 +426,8 @@ function takenOutProblems() {
     }
   }
   return [
-    ...summarize('', 'out', instances, link('services')),
-    ...summarize('', 'host', hosts, link('hosts')),
+    ...summarize('out', instances, link('services')),
+    ...summarize('host', hosts, link('hosts')),
   ];
 }
 
@@ -473,23 +476,23 @@ function reserveProblems() {
     .filter(({ staleSince }) => staleSince)
     .map(({ name, staleSince }) => ({ name, at: formatTime(staleSince), href: link('services') }));
   return [
-    ...summarize('warn', 'reserve', used, link('services')),
-    ...summarize('warn', 'centre', stale, link('services')),
+    ...summarize('reserve', used, link('services')),
+    ...summarize('centre', stale, link('services')),
   ];
 }
 
 function serviceProblems() {
   const listHref = link('services');
-  const listWorstApart = (tone, kind, items) => [
-    ...items.slice(0, MAX_SEPARATE_FAILURES).flatMap((item) => summarize(tone, kind, [item])),
-    ...summarize(tone, kind, items.slice(MAX_SEPARATE_FAILURES), listHref),
+  const listWorstApart = (kind, items) => [
+    ...items.slice(0, MAX_SEPARATE_FAILURES).flatMap((item) => summarize(kind, [item])),
+    ...summarize(kind, items.slice(MAX_SEPARATE_FAILURES), listHref),
   ];
   return [
-    ...listWorstApart('bad', 'down', findingsOfLevel('CRITICAL')),
-    ...listWorstApart('warn', 'degraded', findingsOfLevel('WARNING')),
-    ...summarize('warn', 'reduced', findingsOfLevel('NOTICE'), listHref),
-    ...summarize('warn', 'flapping', flappingInstances(), listHref),
-    ...summarize('warn', 'suspects', servicesWithSuspects(), listHref),
+    ...listWorstApart('down', findingsOfLevel('CRITICAL')),
+    ...listWorstApart('degraded', findingsOfLevel('WARNING')),
+    ...summarize('reduced', findingsOfLevel('NOTICE'), listHref),
+    ...summarize('flapping', flappingInstances(), listHref),
+    ...summarize('suspects', servicesWithSuspects(), listHref),
   ];
 }
 

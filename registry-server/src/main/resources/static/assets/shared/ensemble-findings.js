@@ -86,12 +86,13 @@ function translateOr(key, english, values) {
 }
 
 /**
- * Returns the findings in the user's language, worst first: {key, tone, detail, action}. A notice
- * has no tone, unless a certificate expires: that belongs on the overview.
+ * Returns the findings in the user's language, worst first: {key, severity, tone, detail, action}.
+ * A notice has no tone, unless a certificate expires.
  */
 export function ensembleFindings({ findings = [] }) {
   return findings.map(({ code, severity, detail, action, values }) => ({
     key: code + (values.member ?? values.place ?? '') + (values.subject ?? ''),
+    severity,
     tone: code === 'certificate-expires' ? 'warn' : (TONE[severity] ?? ''),
     detail: translateOr('finding.' + code, detail, values),
     action: translateOr('finding.' + code + '.do', action, values),

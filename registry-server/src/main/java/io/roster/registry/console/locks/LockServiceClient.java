@@ -6,10 +6,13 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandler;
 import java.time.Duration;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+
+import javax.net.ssl.SSLException;
 
 import io.roster.http.client.BundleHttpClient;
 import io.roster.registry.shared.BoundedBody;
@@ -20,9 +23,12 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.ssl.SslBundles;
 import org.springframework.core.NestedExceptionUtils;
+import org.springframework.core.env.Environment;
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.MediaType;
 import org.springframework.stereotype.Component;
 
 /**
@@ -35,14 +41,32 @@ class LockServiceClient {
 
 	private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(2);
 
+	private static final String URL_PROPERTY = "roster.console.lock-service";
+
+	/** How often a read is sent before the lock service counts as gone. */
+	private static final int READ_ATTEMPTS = 3;
+
+	/** Gives a load balancer the time to remove a replica that has stopped. */
+	private static final Duration RETRY_PAUSE = Duration.ofMillis(500);
+
+	/** The statuses of a load balancer that reaches no replica. */
+	private static final Set<Integer> GATEWAY_ERRORS = Set.of(502, 503, 504);
+
 	private final ConsoleProperties properties;
 
 	private final JsonMapper json;
 
 	private final BundleHttpClient http;
 
-	LockServiceClient(ConsoleProperties properties, JsonMapper json, SslBundles bundles) {
-		HostNameWarning.check("roster.console.lock-service", properties.lockService());
+	/**
+	 * Whether the installation is known to have a lock service: its address is
+	 * configured, or it has answered. The default address alone is no evidence.
+	 */
+	private volatile boolean expected;
+
+	LockServiceClient(ConsoleProperties properties, JsonMapper json, SslBundles bundles, Environment environment) {
+		HostNameWarning.check(URL_PROPERTY, properties.lockService());
+		this.expected = Binder.get(environment).bind(URL_PROPERTY, String.class).isBound();
 		this.properties = properties;
 		this.json = json;
 		this.http = new BundleHttpClient("roster.console.lock-service-ssl-bundle", properties.lockServiceSslBundle(),
@@ -50,7 +74,8 @@ class LockServiceClient {
 	}
 
 	/**
-	 * Sends a request and waits for the response.
+	 * Sends a request and waits for the response. Repeats a {@code GET} that gets no
+	 * answer, because one replica may just be restarting.
 	 * @param method the HTTP method
 	 * @param path the encoded path, relative to {@code /api/v1}
 	 * @param body the JSON body, if any
@@ -73,8 +98,48 @@ class LockServiceClient {
 		else {
 			request.method(method, HttpRequest.BodyPublishers.noBody());
 		}
+		return send(request.build(), method.equals("GET") ? READ_ATTEMPTS : 1, timeout);
+	}
+
+	private HttpResponse<byte[]> send(HttpRequest request, int attempts, Duration timeout) {
+		long startNanos = System.nanoTime();
+		for (int attempt = 1;; attempt++) {
+			try {
+				return sendOnce(request, timeout, startNanos);
+			}
+			catch (LockServiceException ex) {
+				boolean hasTime = timeout.minus(RETRY_PAUSE).toNanos() > System.nanoTime() - startNanos;
+				if (!ex.isGone() || attempt == attempts || !hasTime) {
+					throw ex;
+				}
+				pause();
+			}
+		}
+	}
+
+	private HttpResponse<byte[]> sendOnce(HttpRequest request, Duration timeout, long startNanos) {
 		long maxBytes = this.properties.lockServiceMaxAnswer().toBytes();
-		return await(this.http.get().sendAsync(request.build(), (info) -> new BoundedBody(maxBytes)), timeout);
+		HttpResponse<byte[]> response = await(this.http.get().sendAsync(request, (info) -> new BoundedBody(maxBytes)),
+				timeout, startNanos);
+		String type = response.headers().firstValue(HttpHeaders.CONTENT_TYPE).orElse("");
+		if (GATEWAY_ERRORS.contains(response.statusCode())
+				&& !type.startsWith(MediaType.APPLICATION_PROBLEM_JSON_VALUE)) {
+			throw unreachableException("A proxy answers with status %d.".formatted(response.statusCode()), true);
+		}
+		if (response.statusCode() == 200 && type.startsWith(MediaType.APPLICATION_JSON_VALUE)) {
+			this.expected = true;
+		}
+		return response;
+	}
+
+	private void pause() {
+		try {
+			Thread.sleep(RETRY_PAUSE.toMillis());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw unreachableException("The call was interrupted.", false);
+		}
 	}
 
 	/**
@@ -134,18 +199,18 @@ class LockServiceClient {
 		return request;
 	}
 
-	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response, Duration timeout) {
+	private <T> HttpResponse<T> await(CompletableFuture<HttpResponse<T>> response, Duration timeout, long startNanos) {
 		try {
-			return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
+			return response.get(timeout.toNanos() - (System.nanoTime() - startNanos), TimeUnit.NANOSECONDS);
 		}
 		catch (InterruptedException ex) {
 			response.cancel(true);
 			Thread.currentThread().interrupt();
-			throw unreachableException("The call was interrupted.");
+			throw unreachableException("The call was interrupted.", false);
 		}
 		catch (TimeoutException ex) {
 			response.cancel(true);
-			throw unreachableException("The request timed out after %d s.".formatted(timeout.toSeconds()));
+			throw unreachableException("The request timed out after %d s.".formatted(timeout.toSeconds()), true);
 		}
 		catch (ExecutionException ex) {
 			if (NestedExceptionUtils.getRootCause(ex) instanceof BoundedBody.TooLongException tooLong) {
@@ -153,15 +218,17 @@ class LockServiceClient {
 						tooLong.getMessage() + ". Raise roster.console.lock-service-max-answer, or ask for less.");
 			}
 			if (ex.getCause() instanceof IOException cause && cause.getMessage() != null) {
-				throw unreachableException(cause.getMessage() + ".");
+				// A lock service whose certificate is rejected may still serve its
+				// clients.
+				throw unreachableException(cause.getMessage() + ".", !(cause instanceof SSLException));
 			}
-			throw unreachableException("It cannot be reached.");
+			throw unreachableException("It cannot be reached.", true);
 		}
 	}
 
-	private LockServiceException unreachableException(String detail) {
+	private LockServiceException unreachableException(String detail, boolean isSilent) {
 		return new LockServiceException(LocksView.FailureKind.UNREACHABLE,
-				"No answer from %s: %s".formatted(this.properties.lockService(), detail));
+				"No answer from %s: %s".formatted(this.properties.lockService(), detail), isSilent && this.expected);
 	}
 
 	private void requireOk(int status) {

@@ -106,13 +106,14 @@ class LockServiceController {
 
 	/**
 	 * Responds with the problem {@code NO_LOCK_SERVICE} if no lock service is configured,
-	 * and with {@code LOCK_SERVICE_UNREACHABLE} for any other failure.
+	 * and with {@code LOCK_SERVICE_UNREACHABLE} for any other failure. The member
+	 * {@code gone} makes the failure critical for {@code roster status}.
 	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onNoAnswer(LockServiceException ex) {
 		boolean notConfigured = ex.kind() == LocksView.FailureKind.NONE;
 		Problem kind = notConfigured ? Problem.NO_LOCK_SERVICE : Problem.LOCK_SERVICE_UNREACHABLE;
-		return kind.exception(String.valueOf(ex.getMessage())).toResponse();
+		return kind.exception(String.valueOf(ex.getMessage())).with("gone", ex.isGone()).toResponse();
 	}
 
 	private ResponseEntity<byte[]> forward(String method, String path, byte @Nullable [] body,

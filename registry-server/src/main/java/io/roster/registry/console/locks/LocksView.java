@@ -13,21 +13,22 @@ import tools.jackson.databind.JsonNode;
  *
  * @param available whether the locks could be read from the lock service
  * @param trouble the kind of failure, if the locks are unavailable
+ * @param gone whether the lock service {@link LockServiceException#isGone() is gone}
  * @param reason the description of the failure
  * @param locks the locks in use, limited to those with the longest waits if there are
  * very many
  * @param counts the totals of all locks in use
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
-record LocksView(boolean available, @Nullable FailureKind trouble, @Nullable String reason, List<Queue> locks,
-		Counts counts) {
+record LocksView(boolean available, @Nullable FailureKind trouble, boolean gone, @Nullable String reason,
+		List<Queue> locks, Counts counts) {
 
 	static LocksView of(List<Queue> locks, Counts counts) {
-		return new LocksView(true, null, null, locks, counts);
+		return new LocksView(true, null, false, null, locks, counts);
 	}
 
 	static LocksView unavailable(LockServiceException ex) {
-		return new LocksView(false, ex.kind(), ex.getMessage(), List.of(), Counts.NONE);
+		return new LocksView(false, ex.kind(), ex.isGone(), ex.getMessage(), List.of(), Counts.NONE);
 	}
 
 	/**

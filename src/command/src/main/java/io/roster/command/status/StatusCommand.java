@@ -37,10 +37,12 @@ import picocli.CommandLine.Command;
 		"A service without an instance that is up gives the exit code 2, and a service that is partly down gives 1. "
 				+ "One failed instance among many is only named. An instance that has died counts until it is replaced, "
 				+ "for at most an hour. A normal stop does not count. "
-				+ "Drain a program without Roster's starter before you stop it, or its stop counts as a loss.",
+				+ "If a program without Roster's starter leaves, that is only named while another instance is up.",
 		"A service gives 2 while a caller sees too many of its requests fail, by default 20 percent or more. "
 				+ "The percentage shown covers only the affected callers. "
-				+ "An instance that most of its callers have ejected gives 1. Other trouble of callers is only named." },
+				+ "An instance that most of its callers have ejected gives 1. Other trouble of callers is only named.",
+		"A deadlock gives 2. So does a lock service that is gone, if it is configured or has answered before. "
+				+ "See 'Findings' in the manual for all findings." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:all is well", "1:something needs attention",
 				"2:something does not work, no server answers, or the API key is refused" })
 public final class StatusCommand extends Subcommand implements Callable<Integer> {
@@ -305,8 +307,12 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 	private String checkLocks(Api api, EnsembleReport ensemble) {
 		JsonObject locks;
 		Set<String> deadlocked = new HashSet<>();
+		boolean isGone = false;
 		try {
-			locks = api.get("/lock-service/locks");
+			Api.Response response = api.read("/lock-service/locks");
+			// Only the server knows whether the installation has a lock service.
+			isGone = response.isProblem("lock-service-unreachable") && response.problem().getBoolean("gone");
+			locks = response.requireCurrent();
 			for (JsonObject deadlock : Api.entries(api.get("/lock-service/deadlocks"), "deadlocks")) {
 				List<String> names = getStrings(deadlock, "locks");
 				deadlocked.addAll(names);
@@ -318,7 +324,8 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 		}
 		catch (Failure ex) {
 			if (!ensemble.isChrootMissing()) {
-				addFinding(WARNING, "The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
+				addFinding(isGone ? CRITICAL : WARNING,
+						"The lock service does not work: %s".formatted(String.valueOf(ex.getMessage())));
 			}
 			return "unknown";
 		}

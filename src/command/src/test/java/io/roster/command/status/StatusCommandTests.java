@@ -278,6 +278,31 @@ class StatusCommandTests {
 		assertThat(run.code()).isEqualTo(2);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			2 | 503 | 'urn:roster:problem:lock-service-unreachable','gone':true
+			1 | 503 | 'urn:roster:problem:lock-service-unreachable','gone':false
+			1 | 503 | 'urn:roster:problem:lock-service-unreachable'
+			1 | 404 | 'urn:roster:problem:no-lock-service'
+			""")
+	void onlyALockServiceThatIsGoneIsCritical(int code, int status, String problem) {
+		this.server.answer("GET /lock-service/locks", status, "{'detail':'The cause.','type':%s}".formatted(problem));
+		Run run = this.server.run("status");
+		assertThat(run.out()).contains("Locks      unknown", "! The lock service does not work: The cause.");
+		assertThat(run.code()).isEqualTo(code);
+	}
+
+	@Test
+	void theLockServiceIsNotGoneWhileAnotherServerReachesIt() {
+		this.server.answer("GET /lock-service/locks", 503,
+				"{'type':'urn:roster:problem:lock-service-unreachable','gone':true}");
+		this.other.answer("GET /lock-service/locks", "{'locks':[]}");
+		this.other.answer("GET /lock-service/deadlocks", "{'deadlocks':[]}");
+		Run run = Run.of("status", "--url", this.server.url() + "," + this.other.url());
+		assertThat(run.out()).contains("0 held, 0 waiting");
+		assertThat(run.code()).isZero();
+	}
+
 	@Test
 	void noAnswerExitsWith2() {
 		this.server.hangUp();

@@ -19,10 +19,18 @@ import com.sun.net.httpserver.HttpServer;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.acceptance.application.TestApplication;
+import io.roster.acceptance.faults.ClassPaths;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.registration.Registrar;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.x.discovery.ServiceDiscovery;
+import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
+import org.apache.curator.x.discovery.ServiceInstance;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import tools.jackson.databind.JsonNode;
@@ -111,16 +119,62 @@ final class StagedService {
 
 	private void startWithChecks(int count, AtomicInteger status) throws IOException {
 		for (int i = 0; i < count; i++) {
-			HttpServer instance = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-			instance.createContext("/health", (exchange) -> {
-				exchange.sendResponseHeaders(status.get(), -1);
-				exchange.close();
-			});
-			instance.start();
-			this.cleanups.push(() -> instance.stop(0));
-			register("{'address':'127.0.0.1','port':%d,'check':{'http':'/health','interval':'1s'}}"
-				.formatted(instance.getAddress().getPort()));
+			registerWithCheck(status);
 		}
+	}
+
+	/** Registers an instance whose health check passes. */
+	Checked startWithCheck() throws Exception {
+		long before = countEvents("status", "UP");
+		Checked instance = registerWithCheck(new AtomicInteger(200));
+		AWAIT.until(() -> countEvents("status", "UP") > before);
+		return instance;
+	}
+
+	private Checked registerWithCheck(AtomicInteger status) throws IOException {
+		HttpServer instance = HttpServer.create(new InetSocketAddress("127.0.0.1", FreePorts.next()), 0);
+		instance.createContext("/health", (exchange) -> {
+			exchange.sendResponseHeaders(status.get(), -1);
+			exchange.close();
+		});
+		instance.start();
+		this.cleanups.push(() -> instance.stop(0));
+		return new Checked(instance,
+				register("{'address':'127.0.0.1','port':%d,'check':{'http':'/health','interval':'1s'}}"
+					.formatted(instance.getAddress().getPort())));
+	}
+
+	/**
+	 * Registers an instance with Curator alone, as Spring Cloud ZooKeeper does.
+	 * @return the normal stop, which leaves no sign of a deregistration
+	 */
+	Step startPlainClient() throws Exception {
+		CuratorFramework client = CuratorFrameworkFactory.newClient(this.zooKeeper, new RetryOneTime(100));
+		this.cleanups.push(client);
+		client.start();
+		ServiceDiscovery<Void> discovery = ServiceDiscoveryBuilder.builder(Void.class)
+			.client(client)
+			.basePath("/services")
+			.thisInstance(ServiceInstance.<Void>builder().name(this.name).address(newHost()).port(80).build())
+			.build();
+		awaitEvents(1, "change", "JOINED", discovery::start);
+		AutoCloseable stop = () -> awaitEvents(1, "change", "LEFT", discovery::close);
+		this.cleanups.push(stop);
+		return () -> {
+			this.cleanups.remove(stop);
+			stop.close();
+		};
+	}
+
+	/** Starts a Spring Boot application, which then publishes REFUSING_TRAFFIC. */
+	void startApplicationAndRefuseTraffic(Path folder) throws Exception {
+		RunningApplication application = RunningApplication.launchClass(this.name, ClassPaths.withRoster(folder),
+				TestApplication.class, folder, "spring.application.name=" + this.name, "server.address=127.0.0.1",
+				"spring.cloud.zookeeper.connect-string=" + this.zooKeeper, "roster.discovery.health.interval=1s",
+				"management.endpoint.health.probes.enabled=true");
+		this.cleanups.push(application::stop);
+		awaitEvents(1, "status", "UP", application::awaitReady);
+		awaitEvents(1, "status", "OUT_OF_SERVICE", () -> require(Http.post(application.uri("/refuse-traffic"), "")));
 	}
 
 	/** Registers instances as the starter does, all in one session of ZooKeeper. */
@@ -235,6 +289,29 @@ final class StagedService {
 	interface Step {
 
 		void take() throws Exception;
+
+	}
+
+	/** An instance with a health check. */
+	final class Checked {
+
+		private final HttpServer process;
+
+		private final URI entry;
+
+		private Checked(HttpServer process, URI entry) {
+			this.process = process;
+			this.entry = entry;
+		}
+
+		URI entry() {
+			return this.entry;
+		}
+
+		/** Closes the port, and leaves the entry in the registry. */
+		void kill() throws Exception {
+			awaitEvents(1, "status", "OUT_OF_SERVICE", () -> this.process.stop(0));
+		}
 
 	}
 

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * A real server, and the znodes of more applications than a test can start. Nothing
  * connects to their addresses.
  */
-final class CallScene implements AutoCloseable {
+public final class CallScene implements AutoCloseable {
 
 	private static final String BUCKET = "/roster/reports/0";
 
@@ -31,7 +31,7 @@ final class CallScene implements AutoCloseable {
 
 	private final CuratorFramework client;
 
-	CallScene(Path folder, String... more) {
+	public CallScene(Path folder, String... more) {
 		int port = FreePorts.next();
 		List<String> properties = new ArrayList<>(List.of(more));
 		properties.add("roster.embedded.data-dir=" + folder.resolve("data"));
@@ -41,7 +41,7 @@ final class CallScene implements AutoCloseable {
 		this.client = CuratorFrameworkFactory.newClient("127.0.0.1:" + port, new RetryOneTime(100));
 	}
 
-	void connect() {
+	public void connect() {
 		this.server.awaitReady();
 		this.client.start();
 		Awaitility.await().atMost(Chromium.BOUND).until(() -> this.client.checkExists().forPath(BUCKET) != null);
@@ -67,14 +67,14 @@ final class CallScene implements AutoCloseable {
 		}
 	}
 
-	void register(String service, int port) {
+	public void register(String service, int port) {
 		Http.Answer answer = Http.post(uri("/api/v1/services/" + service + "/instances"),
 				"{\"address\":\"127.0.0.1\",\"port\":%d,\"ttl\":\"1h\"}".formatted(port));
 		assertThat(answer.status()).as(answer.body()).isEqualTo(201);
 	}
 
 	/** Writes or replaces the report of the instance with this port. */
-	void report(String application, int port, String... calls) throws Exception {
+	public void report(String application, int port, String... calls) throws Exception {
 		String json = "{\"application\":\"%s\",\"instance\":\"127.0.0.1:%d\",\"calls\":[%s]}".formatted(application,
 				port, String.join(",", calls));
 		writeReport(port, json);
@@ -96,7 +96,7 @@ final class CallScene implements AutoCloseable {
 		return call(service, 1, "", "");
 	}
 
-	static String call(String service, int instances, String cause, String reason, Integer... ejectedPorts) {
+	public static String call(String service, int instances, String cause, String reason, Integer... ejectedPorts) {
 		String ejected = Stream.of(ejectedPorts)
 			.map((port) -> "{\"address\":\"127.0.0.1:%d\",\"cause\":\"%s\",\"reason\":\"%s\",\"forMs\":240000}"
 				.formatted(port, cause, reason))
@@ -110,7 +110,11 @@ final class CallScene implements AutoCloseable {
 			.formatted(service, percent);
 	}
 
-	URI uri(String path) {
+	public String connectString() {
+		return this.client.getZookeeperClient().getCurrentConnectionString();
+	}
+
+	public URI uri(String path) {
 		return this.server.uri(path);
 	}
 

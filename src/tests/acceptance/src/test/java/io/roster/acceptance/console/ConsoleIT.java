@@ -207,8 +207,8 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			kill("demo-bikesvc", 1);
 			assertThat(service.row(killed)).hasCount(0);
 			service.tab("Events").click();
-			assertThat(service.main().locator("ol.events")).containsText("session expired");
-			assertThat(overview.text("bikesvc: 1 of 2 instances has died (session expired).")).isVisible();
+			assertThat(service.main().locator("ol.events")).containsText("session ended");
+			assertThat(overview.text("bikesvc: 1 of 2 instances has died (session ended).")).isVisible();
 			asked.press(asked.dialog(), "Drain");
 			assertThat(asked.dialog()).containsText("Nothing was changed: no instance is registered at 127.0.0.1:");
 			assertThat(tree.main().locator("ul.happened")).containsText("deleted");

@@ -55,10 +55,10 @@ class NightCommandIT {
 	private void theEventsTellWhatHappened(InstalledCommand roster) throws Exception {
 		eventually(() -> assertThat(roster.output("events")).contains("ride.price: 2.75 → 27.50, by ben")
 			.containsPattern("ZooKeeper +member \\d leads, before: member \\d")
-			.containsPattern(Night.FLAPPING + " +127.0.0.1:9793 session expired, \\d+ times since")
+			.containsPattern(Night.FLAPPING + " +127.0.0.1:9793 session ended, \\d+ times since")
 			.containsPattern(Night.FINISHED.get(0) + " +127.0.0.1:9810 stopped normally"));
 		assertThat(roster.output("events", Night.LOST))
-			.contains("127.0.0.1:9801 session expired", "127.0.0.1:9802 session expired")
+			.contains("127.0.0.1:9801 session ended", "127.0.0.1:9802 session ended")
 			.doesNotContain(Night.FLAPPING);
 		assertThat(roster.output("events", Night.LOST, "--since", "10s")).startsWith("Nothing happened");
 	}

@@ -15,13 +15,13 @@ import io.roster.acceptance.application.TestApplication;
  * The class path of the test application: its own classes and the libraries of
  * demo-consumer, which has all that a consumer needs.
  */
-final class ClassPaths {
+public final class ClassPaths {
 
 	private ClassPaths() {
 	}
 
 	/** With Roster's starter and its libraries. */
-	static String withRoster(Path folder) {
+	public static String withRoster(Path folder) {
 		return classPath(folder.resolve("with-roster"), (library) -> true);
 	}
 
