@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Optional;
 import java.util.TreeSet;
 
 import io.roster.registry.instances.history.HistoryEvent;
@@ -40,13 +41,17 @@ final class Deaths {
 
 	private final Map<String, HistoryEvent> joinsByPath = new HashMap<>();
 
+	/** The departure that each join replaces. */
+	private final Map<HistoryEvent, HistoryEvent> replacedByJoin = new HashMap<>();
+
+	private final Map<HistoryEvent, HistoryEvent> joinsByDeparture = new HashMap<>();
+
 	void join(HistoryEvent join) {
 		this.joinsByPath.put(join.path(), join);
-		boolean isReplacement = this.deaths.takeAt(join.endpoint())
-				|| this.stops.takeNewestAfter(join.at().minus(REPLACEMENT)) || this.deaths.takeNewestAfter(Instant.MIN);
-		if (!isReplacement) {
-			this.spares.add(join);
-		}
+		this.deaths.takeAt(join.endpoint())
+			.or(() -> this.stops.takeNewestAfter(join.at().minus(REPLACEMENT)))
+			.or(() -> this.deaths.takeNewestAfter(Instant.MIN))
+			.ifPresentOrElse((departure) -> this.replacedByJoin.put(join, departure), () -> this.spares.add(join));
 	}
 
 	/**
@@ -55,12 +60,31 @@ final class Deaths {
 	 */
 	void leave(HistoryEvent departure, Instant lostAt, boolean isDeath) {
 		HistoryEvent ownJoin = this.joinsByPath.remove(departure.path());
-		this.spares.take(ownJoin);
-		Instant earliest = earliestReplacement((ownJoin != null) ? ownJoin.at() : null, lostAt);
-		boolean isReplaced = this.spares.takeAt(departure.endpoint()) || this.spares.takeNewestAfter(earliest);
-		if (!isReplaced) {
-			(isDeath ? this.deaths : this.stops).add(departure);
+		if (ownJoin != null) {
+			this.spares.take(ownJoin);
+			this.joinsByDeparture.put(departure, ownJoin);
 		}
+		Instant earliest = earliestReplacement((ownJoin != null) ? ownJoin.at() : null, lostAt);
+		Unmatched unreplaced = isDeath ? this.deaths : this.stops;
+		this.spares.takeAt(departure.endpoint())
+			.or(() -> this.spares.takeNewestAfter(earliest))
+			.ifPresentOrElse((spare) -> this.replacedByJoin.put(spare, departure), () -> unreplaced.add(departure));
+	}
+
+	/**
+	 * Returns whether an instance replaces one that has joined before a time, directly or
+	 * through other instances.
+	 */
+	boolean continuesOneBefore(String path, Instant time) {
+		HistoryEvent departure = this.replacedByJoin.get(this.joinsByPath.get(path));
+		while (departure != null) {
+			HistoryEvent join = this.joinsByDeparture.get(departure);
+			if (join == null || !join.at().isAfter(time)) {
+				return true;
+			}
+			departure = this.replacedByJoin.get(join);
+		}
+		return false;
 	}
 
 	/** Returns the time after which a new instance may replace one that is lost. */
@@ -90,16 +114,20 @@ final class Deaths {
 			this.lastByEndpoint.put(event.endpoint(), event);
 		}
 
-		boolean take(@Nullable HistoryEvent event) {
-			return event != null && this.byTime.remove(event);
+		Optional<HistoryEvent> take(@Nullable HistoryEvent event) {
+			if (event == null || !this.byTime.remove(event)) {
+				return Optional.empty();
+			}
+			return Optional.of(event);
 		}
 
-		boolean takeAt(String endpoint) {
+		Optional<HistoryEvent> takeAt(String endpoint) {
 			return take(this.lastByEndpoint.get(endpoint));
 		}
 
-		boolean takeNewestAfter(Instant time) {
-			return !this.byTime.isEmpty() && this.byTime.last().at().isAfter(time) && take(this.byTime.last());
+		Optional<HistoryEvent> takeNewestAfter(Instant time) {
+			boolean hasOne = !this.byTime.isEmpty() && this.byTime.last().at().isAfter(time);
+			return hasOne ? take(this.byTime.last()) : Optional.empty();
 		}
 
 	}

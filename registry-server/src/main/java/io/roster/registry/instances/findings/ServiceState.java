@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -94,14 +95,13 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 
 	private List<Reason> findDown(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults) {
 		List<Reason> down = new ArrayList<>();
-		Replacements replacements = new Replacements(registered.stream().filter(ServiceState::isUp).toList(),
-				this.timeline, this.now);
+		Set<String> replaced = new Replacements(this.timeline, this.now).findReplaced(registered, faults);
 		for (Instance instance : registered) {
 			StatusReason fault = faults.apply(instance);
 			if (fault == null || isStarting(instance)) {
 				continue;
 			}
-			if (replacements.take(instance, fault)) {
+			if (replaced.contains(instance.path())) {
 				down.add(new Reason(Cause.REPLACED, 1, null, fault.since()));
 			}
 			else if (fault.cause() == StatusReason.Cause.CHECK_FAILED) {

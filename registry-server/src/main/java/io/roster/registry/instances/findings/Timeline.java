@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.HistoryEvent.Cause;
@@ -109,10 +110,14 @@ final class Timeline {
 		return this.notUpSinceByPath.getOrDefault(departure.path(), departure.at());
 	}
 
-	/** Returns whether the events show an instance at the endpoint before a time. */
-	boolean wasRegisteredBefore(String endpoint, Instant time) {
-		HistoryEvent first = this.firstEventByEndpoint.get(endpoint);
-		return first != null && (first.change() != Change.JOINED || !first.at().isAfter(time));
+	/**
+	 * Returns whether an instance has restarted or replaced one that was registered
+	 * before a time, and so adds nothing to the service.
+	 */
+	boolean continuesOneBefore(Instance instance, Instant time) {
+		HistoryEvent first = this.firstEventByEndpoint.get(instance.address() + ":" + instance.port());
+		boolean isRestart = first != null && (first.change() != Change.JOINED || !first.at().isAfter(time));
+		return isRestart || this.deaths.continuesOneBefore(instance.path(), time);
 	}
 
 	/**

@@ -110,6 +110,11 @@ class ServiceStateTests {
 							it is killed soon after the start   | join ab, 1m, kill a, 3h                          | WARNING 1 CHECK_FAILED 1
 							a sick one takes no replacement     | join abcd, 1h, join e, fail a, 20s, die b        | NOTICE 1 CHECK_FAILED 1
 							its replacement is deployed         | join ab, 1h, kill a, join c, 9m, stop c, join d  | NOTICE 0 REPLACED 1
+							its replacement is killed, too      | join a, 1h, kill a, join b, 9m, kill b, join c   | NOTICE 0 REPLACED 2
+							and that was long ago               | join a, kill a, join b, 9m, kill b, join c, 3h   | NOTICE 0 REPLACED 2
+							a neighbour is deployed with surge  | join abc, 1h, kill a, 5m, join d, 20s, stop b    | WARNING 1 CHECK_FAILED 1
+							a neighbour is deployed twice       | join ab, 1h, kill a, stop b, join c, stop c, join d | WARNING 1 CHECK_FAILED 1
+							the service shrinks later           | join ab, 1h, kill a, join c, 9m, stop b          | NOTICE 0 REPLACED 1
 							""")
 	void findsWhatIsNotPlanned(String situation, String steps, @Nullable String expected) {
 		for (String step : steps.split(", ")) {
