@@ -208,6 +208,22 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	 * @param reason a human-readable explanation
 	 */
 	public record Note(String context, String property, Kind kind, @Nullable String reason) {
+
+		/**
+		 * The reason of a value that the instance lacked at its start, because ZooKeeper
+		 * did not answer. The text is stored, and must not change.
+		 */
+		public static final String MISSED_AT_START = "the instance has started without it, and may still use another value";
+
+		/**
+		 * Returns whether the instance has started without the stored value, and may
+		 * still use another one.
+		 * @return {@code true} if the reason is {@link #MISSED_AT_START}
+		 */
+		public boolean isMissedAtStart() {
+			return MISSED_AT_START.equals(this.reason);
+		}
+
 	}
 
 	/**
