@@ -33,6 +33,8 @@ export const liveData = {
   findings: null,
   /** The values and deletions that running instances refuse. */
   refusals: { count: 0, properties: [] },
+  /** The applications whose instances have started without stored values. */
+  missed: { count: 0, applications: [] },
   /** The percentage of requests that each lane receives. */
   shares: new Map(),
   /** Other data centres: {name, staleSince, services}. */
@@ -93,6 +95,9 @@ const handlers = {
   },
   refusals(snapshot) {
     liveData.refusals = snapshot;
+  },
+  missed(snapshot) {
+    liveData.missed = snapshot;
   },
   shares(snapshot) {
     liveData.shares = new Map(Object.entries(snapshot));

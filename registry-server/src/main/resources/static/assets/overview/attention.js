@@ -57,6 +57,12 @@ addMessages({
     'attention.refused': '{name} is refused by {instances} {instances|instance|instances}: ' +
       '{reason}',
     'attention.refused.many': 'Instances refuse {count} changes of the configuration:',
+    'attention.missed': '{name}: {count} {count|instance has|instances have} started without ' +
+      'stored values, and may still use other ones for {keys}. Restart {instances}.',
+    'attention.missed.many': '{count} more applications have started without stored values, and ' +
+      'need a restart:',
+    'attention.missed.more': '{names} and {more} more',
+    'attention.missed.unnamed': '{count|it|them}',
     'attention.value': '{application}: {key}',
     'attention.deletion': '{application}: the deletion of {key}',
     'attention.reserve': '{name} lives on its reserve in {centre}: no instance is up here, so its ' +
@@ -103,6 +109,11 @@ addMessages({
     'attention.more': '另有 {count} 个',
     'attention.refused': '{name} 被 {instances} 个实例拒绝：{reason}',
     'attention.refused.many': '实例拒绝了 {count} 项配置变更：',
+    'attention.missed': '{name}：{count} 个实例启动时未取得已存储的配置，{keys} 可能仍在使用其他值。' +
+      '请重启 {instances}。',
+    'attention.missed.many': '另有 {count} 个应用启动时未取得已存储的配置，需要重启：',
+    'attention.missed.more': '{names}（另有 {more} 个）',
+    'attention.missed.unnamed': '这些实例',
     'attention.value': '{application}：{key}',
     'attention.deletion': '{application}：{key} 的删除',
     'attention.reserve': '{name} 正在使用 {centre} 的备用实例：本地没有可用实例。',
@@ -125,6 +136,8 @@ const HOUR = 3_600_000;
 const MAX_SEPARATE_HOLDERS = 3;
 /** The number of failing services that get a line of their own. */
 const MAX_SEPARATE_FAILURES = 3;
+/** The number of applications with missed values that get a line of their own. */
+const MAX_SEPARATE_APPLICATIONS = 3;
 /** The number of items that a combined problem names. */
 const MAX_NAMED_ITEMS = 3;
 
@@ -204,6 +217,7 @@ export function findProblems() {
     ...lockProblems(),
     ...limitProblems(),
     ...checkProblems(),
+    ...missedValueProblems(),
     ...configurationProblems(),
     ...accessProblems(),
   ];
@@ -239,6 +253,34 @@ function configurationProblems() {
     href: link('config', [property.application]),
   }));
   return summarize('refused', items, link('config'), count);
+}
+
+/** Returns the problems of instances that have started without stored values. */
+function missedValueProblems() {
+  const { count, applications } = liveData.missed;
+  const items = applications.map(({ name, instanceCount, instances, keyCount, keys }) => ({
+    name,
+    count: instanceCount,
+    instances:
+      instances.length > 0
+        ? abbreviate(instances, instanceCount)
+        : t('attention.missed.unnamed', { count: instanceCount }),
+    keys: abbreviate(keys, keyCount),
+    href: link('config', [name]),
+  }));
+  const others = items.slice(MAX_SEPARATE_APPLICATIONS);
+  return [
+    ...items.slice(0, MAX_SEPARATE_APPLICATIONS).flatMap((item) => summarize('missed', [item])),
+    ...summarize('missed', others, link('config'), count - MAX_SEPARATE_APPLICATIONS),
+  ];
+}
+
+/** Returns the first names as a list for a sentence, with the number of all others. */
+function abbreviate(examples, count) {
+  const shown = examples.slice(0, MAX_NAMED_ITEMS);
+  const names = shown.join(t('list.and'));
+  const more = count - shown.length;
+  return more > 0 ? t('attention.missed.more', { names, more }) : names;
 }
 
 /** No instance is marked for such a failure, so only the tab of the calls shows it. */

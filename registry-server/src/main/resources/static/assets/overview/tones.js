@@ -18,6 +18,7 @@ export const TONES = {
   reserve: 'warn',
   unreachable: 'warn',
   wait: 'warn',
+  missed: 'warn',
   refused: 'warn',
   share: 'warn',
   import: 'warn',

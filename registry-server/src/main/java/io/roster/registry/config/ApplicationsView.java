@@ -3,6 +3,7 @@ package io.roster.registry.config;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.config.usage.MissedValuesView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -16,7 +17,7 @@ record ApplicationsView(
 		@Schema(description = "The time since the last contact with ZooKeeper, in milliseconds",
 				example = "12") long ageMs,
 		@Schema(description = "The applications with properties, by name") List<Application> applications,
-		RefusalsView refused,
+		RefusalsView refused, MissedValuesView missed,
 		@Schema(description = "The application that was selected, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ApplicationView selected,
 		@Schema(description = "The result of the search, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FoundProperties found) {
 

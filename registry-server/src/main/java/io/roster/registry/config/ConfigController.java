@@ -48,7 +48,7 @@ class ConfigController {
 
 	private final FreshReads reads;
 
-	@Operation(summary = "List the configured applications, and what instances refuse")
+	@Operation(summary = "List the configured applications, and what instances refuse or have missed")
 	@GetMapping
 	CompletableFuture<ResponseEntity<ApplicationsView>> applications(
 			@Parameter(description = "Also return the properties of this application.",

@@ -43,7 +43,7 @@ public class ConfigViews {
 
 	/**
 	 * Returns the applications that have at least one property, each with its number of
-	 * properties, and the values that instances refuse. Fails if the values are not
+	 * properties, and the values that instances refuse or have missed. Fails if the values are not
 	 * loaded yet.
 	 * @param selected an application whose properties to include, or {@code null}
 	 * @param search a text to find in the keys and values, or {@code null}
@@ -67,7 +67,7 @@ public class ConfigViews {
 		}
 		FoundProperties found = (search != null) ? FoundProperties.search(snapshot, this.tree.root(), search) : null;
 		return new ApplicationsView(Long.toString(snapshot.revision()), stale, ageMs, applications, refusals,
-				selectedView, found);
+				this.reports.findMissedValues(), selectedView, found);
 	}
 
 	/**

@@ -16,8 +16,9 @@ import org.springframework.stereotype.Component;
 
 /**
  * Publishes {@code config} events, which name an application whose configuration or usage
- * reports have changed, and {@code refusals} events, which list the values that running
- * instances have rejected.
+ * reports have changed, {@code refusals} events, which list the values that running
+ * instances have rejected, and {@code missed} events, which list the instances that have
+ * started without stored values.
  */
 @Component
 @RequiredArgsConstructor
@@ -38,6 +39,7 @@ class ConfigFeed implements ConsoleFeed {
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
 		StreamEvent refusals = new StreamEvent("refusals", null, this.views::refusals);
+		StreamEvent missed = new StreamEvent("missed", null, this.reports::findMissedValues);
 		Subscription values = this.tree.onChange((application) -> events.accept(createConfigEvent(application)));
 		Subscription usage = this.reports.onChange((applications) -> {
 			if (applications.size() > MAX_INDIVIDUAL_EVENTS) {
@@ -47,8 +49,10 @@ class ConfigFeed implements ConsoleFeed {
 				applications.forEach((application) -> events.accept(createConfigEvent(application)));
 			}
 			events.accept(refusals);
+			events.accept(missed);
 		});
 		events.accept(refusals);
+		events.accept(missed);
 		return () -> List.of(values, usage).forEach(Subscription::close);
 	}
 

@@ -23,11 +23,13 @@ import org.jspecify.annotations.Nullable;
  * @param revision the version up to which the instance has read all values
  * @param contexts the paths of the configuration contexts that the instance imports
  * @param entries one entry for each value that the instance refuses or has a note about
+ * @param missed the notes on values that the instance lacked at its start, even if it
+ * has a worse state for them
  * @param complete whether the instance uses all other values that it has read
  * @param hiddenLists the application's own lists that are hidden by stored lists
  */
 record Report(@Nullable String application, @Nullable String instance, long revision, Set<String> contexts,
-		List<Entry> entries, boolean complete, List<HiddenList> hiddenLists) {
+		List<Entry> entries, List<Note> missed, boolean complete, List<HiddenList> hiddenLists) {
 
 	/**
 	 * Converts the content of a report znode, or returns {@code null} if the znode
@@ -45,11 +47,12 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 		for (Note each : report.notes()) {
 			keepWorst(entries, new Entry(each.context(), each.property(), stateOf(each), each.reason()));
 		}
+		List<Note> missed = report.notes().stream().filter(Note::isMissedAtStart).toList();
 		// Without a revision, use the report's own mzxid: a report cannot refer to a
 		// value that was written after it.
 		long revision = (report.revision() >= 0) ? report.revision() : data.stat().getMzxid();
 		return new Report(report.application(), report.instance(), revision, new HashSet<>(report.contexts()),
-				List.copyOf(entries.values()), report.complete(), report.hiddenLists());
+				List.copyOf(entries.values()), missed, report.complete(), report.hiddenLists());
 	}
 
 	/**

@@ -6,11 +6,13 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.roster.discovery.report.HiddenList;
+import io.roster.discovery.report.ReportOnConfig.Note;
 import io.roster.registry.config.usage.ContextReports.Mention;
 
 /**
@@ -65,10 +67,14 @@ final class ReportIndex {
 	 * reports about the path are discarded.
 	 */
 	private ContextReports getOrCreateContext(String path) {
-		if (!path.startsWith(this.prefix) || path.indexOf('/', this.prefix.length()) >= 0) {
+		if (!isContext(path)) {
 			return new ContextReports();
 		}
 		return this.contexts.computeIfAbsent(path.substring(this.prefix.length()), (name) -> new ContextReports());
+	}
+
+	private boolean isContext(String path) {
+		return path.startsWith(this.prefix) && path.indexOf('/', this.prefix.length()) < 0;
 	}
 
 	/**
@@ -107,6 +113,35 @@ final class ReportIndex {
 			}
 		}));
 		return refused;
+	}
+
+	/**
+	 * Returns the applications with instances that have started without stored values.
+	 */
+	MissedValuesView findMissedValues() {
+		List<MissedValuesView.Application> all = new ArrayList<>();
+		new TreeMap<>(this.applications).forEach((name, reports) -> {
+			List<Report> affected = reports.stream().filter((report) -> !missedKeys(report).isEmpty()).toList();
+			if (!affected.isEmpty()) {
+				all.add(summarizeMissedValues(name, affected));
+			}
+		});
+		return new MissedValuesView(all.size(), all.stream().limit(MissedValuesView.MAX_APPLICATIONS).toList());
+	}
+
+	private MissedValuesView.Application summarizeMissedValues(String application, List<Report> reports) {
+		List<String> instances = reports.stream().map(Report::instance).filter(Objects::nonNull).toList();
+		List<String> keys = reports.stream().map(this::missedKeys).flatMap(List::stream).distinct().toList();
+		return new MissedValuesView.Application(application, reports.size(), examplesOf(instances), keys.size(),
+				examplesOf(keys));
+	}
+
+	private List<String> missedKeys(Report report) {
+		return report.missed().stream().filter((note) -> isContext(note.context())).map(Note::property).toList();
+	}
+
+	private static List<String> examplesOf(List<String> names) {
+		return names.stream().sorted().limit(ContextUsage.MAX_EXAMPLES).toList();
 	}
 
 }

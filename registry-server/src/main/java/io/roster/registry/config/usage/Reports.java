@@ -46,7 +46,7 @@ public class Reports {
 	/** This field and the following fields are guarded by {@code this}. */
 	private final Map<String, Report> reportsByPath = new TreeMap<>();
 
-	private final Map<String, Report> reportsWithRefusals = new TreeMap<>();
+	private final Map<String, Report> reportsWithFindings = new TreeMap<>();
 
 	/**
 	 * The contexts whose reports have changed since the listeners were last notified.
@@ -112,7 +112,16 @@ public class Reports {
 	 */
 	public synchronized List<RefusedValue> findRefusedValues() {
 		this.changes.drain(this::update);
-		return new ReportIndex(this.root, this.reportsWithRefusals.values()).findRefusedValues();
+		return new ReportIndex(this.root, this.reportsWithFindings.values()).findRefusedValues();
+	}
+
+	/**
+	 * Applies pending updates, and returns the applications with instances that have
+	 * started without stored values. Must not be called on ZooKeeper's event thread.
+	 */
+	public synchronized MissedValuesView findMissedValues() {
+		this.changes.drain(this::update);
+		return new ReportIndex(this.root, this.reportsWithFindings.values()).findMissedValues();
 	}
 
 	private void update(ReportData data) {
@@ -128,18 +137,19 @@ public class Reports {
 			return;
 		}
 		this.index = null;
-		if (current != null && hasRefusal(current)) {
-			this.reportsWithRefusals.put(data.path(), current);
+		if (current != null && hasFinding(current)) {
+			this.reportsWithFindings.put(data.path(), current);
 		}
 		else {
-			this.reportsWithRefusals.remove(data.path());
+			this.reportsWithFindings.remove(data.path());
 		}
 		List<Report> affected = Stream.of(previous, current).filter(Objects::nonNull).toList();
 		this.changed.addAll(new ReportIndex(this.root, affected).contexts());
 	}
 
-	private static boolean hasRefusal(Report report) {
-		return report.entries().stream().anyMatch((entry) -> entry.state() == UseState.REFUSED);
+	private static boolean hasFinding(Report report) {
+		boolean hasRefusal = report.entries().stream().anyMatch((entry) -> entry.state() == UseState.REFUSED);
+		return hasRefusal || !report.missed().isEmpty();
 	}
 
 	/**

@@ -5,6 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.roster.discovery.report.ReportOnConfig.Note;
 import io.roster.http.stream.EventReader;
 import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
@@ -154,6 +155,33 @@ class ConfigUsageTests extends AbstractServerTests {
 		this.nodes.delete("/roster/reports/a/gone-keeps");
 		await().atMost(BOUND)
 			.until(() -> this.api.get("/actuator/prometheus").body().contains("\nroster_config_refused 0"));
+	}
+
+	@Test
+	void valuesThatWereMissedAtTheStartAreListedWhileTheirInstanceRuns() throws Exception {
+		long version = put("early", "price");
+		String price = entry("early", "price", "restart");
+		String missed = String.join(",", price, entry("application", "deleted", "unknown"))
+			.replace("because", Note.MISSED_AT_START);
+		report("early", "waits", version, "'notes':[" + price + "]");
+		report("early", "a", version, "'notes':[" + missed + "]");
+		report("early", "b", version, "'notes':[%s],'refused':[%s]"
+			.formatted(price.replace("because", Note.MISSED_AT_START), entry("early", "price", "")));
+		try {
+			awaitMissed("{'count':1,'applications':[{'name':'early','instanceCount':2,'instances':['a','b'],"
+					+ "'keyCount':2,'keys':['deleted','price']}]}");
+		}
+		finally {
+			this.nodes.delete("/roster/reports/a/early-a");
+			this.nodes.delete("/roster/reports/a/early-b");
+		}
+		awaitMissed("{'count':0,'applications':[]}");
+	}
+
+	private void awaitMissed(String expected) {
+		await().atMost(BOUND)
+			.untilAsserted(() -> assertThat(this.api.json("/api/v1/config").get("missed"))
+				.hasToString(expected.replace('\'', '"')));
 	}
 
 	@Test

@@ -152,7 +152,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			this.summary.put("Limits", "unknown: " + String.join(", ", limits.unknown()));
 		}
 		addFindings(WARNING, limits.warnings(), "limits are near.");
-		checkRefusedConfiguration(api);
+		checkConfiguration(api);
 		checkLaneShares(api);
 	}
 
@@ -251,16 +251,22 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 		}
 	}
 
-	private void checkRefusedConfiguration(Api api) {
-		JsonObject refused;
+	private void checkConfiguration(Api api) {
+		JsonObject configuration;
 		try {
-			// Older servers do not send this field.
-			refused = api.read("/config").requireSuccess().getObject("refused", new JsonObject());
+			configuration = api.read("/config").requireSuccess();
 		}
 		catch (Failure ex) {
 			terminal().printError("refused configuration is not shown: " + ex.getMessage());
 			return;
 		}
+		// Older servers do not send these fields.
+		MissedValues missed = new MissedValues(configuration.getObject("missed", new JsonObject()));
+		missed.describe(MAX_LISTED).forEach((problem) -> this.findings.add(new Finding(WARNING, problem)));
+		checkRefusedValues(configuration.getObject("refused", new JsonObject()));
+	}
+
+	private void checkRefusedValues(JsonObject refused) {
 		List<JsonObject> listed = ValueUsage.objects(refused, "properties").stream().limit(MAX_LISTED).toList();
 		for (JsonObject property : listed) {
 			String prefix = property.getBoolean("deleted") ? "the deletion of " : "";

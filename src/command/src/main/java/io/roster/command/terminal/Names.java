@@ -16,9 +16,17 @@ public final class Names {
 	 * and 3 more".
 	 */
 	public static String abbreviated(List<String> names) {
+		return abbreviated(names, names.size());
+	}
+
+	/**
+	 * Abbreviates a list of which only the first names are known.
+	 * @param total the size of the whole list
+	 */
+	public static String abbreviated(List<String> names, int total) {
 		List<String> shown = fitting(names);
 		String text = String.join(", ", shown);
-		int omitted = names.size() - shown.size();
+		int omitted = total - shown.size();
 		return (omitted > 0) ? text + " and " + omitted + " more" : text;
 	}
 

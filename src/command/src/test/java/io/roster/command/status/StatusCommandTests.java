@@ -304,6 +304,28 @@ class StatusCommandTests {
 	}
 
 	@Test
+	void anInstanceThatHasMissedValuesIsNamedWithThePropertiesAndTheRemedy() {
+		this.server.answer("GET /config", """
+				{'missed':{'count':1,'applications':[{'name':'bikesvc','instanceCount':1,'instances':['vm:80'],
+				'keyCount':2,'keys':['db.url','price']}]}}""");
+		Run run = this.server.run("status");
+		assertThat(run.lines()).endsWith("! bikesvc: 1 instance has started without stored values. Restart vm:80.",
+				"  Other values may still be in use for db.url, price.");
+		assertThat(run.code()).isEqualTo(1);
+	}
+
+	@Test
+	void manyMissedValuesAreCounted() {
+		String application = "{'name':'a%d','instanceCount':40,'instances':['x','y'],'keyCount':90,'keys':['k']}";
+		this.server.answer("GET /config", "{'missed':{'count':30,'applications':%s}}"
+			.formatted(IntStream.range(0, 7).mapToObj(application::formatted).toList()));
+		assertThat(this.server.run("status").lines()).endsWith(
+				"! a4: 40 instances have started without stored values. Restart x, y and 38 more.",
+				"  Other values may still be in use for k and 89 more.",
+				"! More applications have started without stored values.", "  Restart a5, a6 and 23 more.");
+	}
+
+	@Test
 	void noAnswerExitsWith2() {
 		this.server.hangUp();
 		this.server.run("status").assertFailed(2, "does not answer");
