@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 import io.roster.coordination.Snapshot;
+import io.roster.registry.config.file.FileSelection;
 import io.roster.registry.config.usage.ContextUsage;
 import io.roster.registry.config.usage.RefusedValue;
 import io.roster.registry.config.usage.Reports;
@@ -43,8 +44,8 @@ public class ConfigViews {
 
 	/**
 	 * Returns the applications that have at least one property, each with its number of
-	 * properties, and the values that instances refuse or have missed. Fails if the values are not
-	 * loaded yet.
+	 * properties, and the values that instances refuse or have missed. Fails if the
+	 * values are not loaded yet.
 	 * @param selected an application whose properties to include, or {@code null}
 	 * @param search a text to find in the keys and values, or {@code null}
 	 * @param isBehind whether catching up has failed, so that the view must be marked as
@@ -84,8 +85,10 @@ public class ConfigViews {
 		this.tree.getProperties(application).forEach((key, nodes) -> {
 			PropertyVersion current = this.tree.getCurrentVersion(new PropertyKey(application, key), nodes);
 			long version = Long.parseLong(current.version());
+			UsageView use = contextUsage.getUsage(key, version);
+			UsageView warned = FileSelection.warning(application, key).map(use::withWarning).orElse(use);
 			properties.put(key, new PropertyView(nodes.value(), current.version(), current.by(), current.reason(),
-					current.at(), contextUsage.findRefusal(key, version), contextUsage.getUsage(key, version)));
+					current.at(), contextUsage.findRefusal(key, version), warned));
 		});
 		boolean stale = isBehind || this.tree.isStale();
 		long ageMs = this.tree.ageMillis();

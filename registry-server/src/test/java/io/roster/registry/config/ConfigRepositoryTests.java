@@ -126,6 +126,19 @@ class ConfigRepositoryTests extends AbstractServerTests {
 	}
 
 	@ParameterizedTest
+	@CsvSource({ "spring.profiles.include, true", "spring.profiles.active, true", "spring.application.name, false" })
+	void aSingleFileAndAStoredValueGetTheSameWarningUntilItIsDeleted(String key, boolean hasWarning) throws Exception {
+		String warning = key + " of single selects no files or profiles";
+		String path = "/api/v1/config/single";
+		String diff = this.api.send("POST", path + "/file/diff", ApiClient.body("text", key + ": db")).body();
+		assertThat(diff.contains(warning)).as(diff).isEqualTo(hasWarning);
+		this.api.send("PUT", path + "/" + key, ApiClient.body("value", "db"));
+		assertThat(this.api.get(path).body().contains(warning)).isEqualTo(hasWarning);
+		this.api.send("DELETE", path + "/" + key);
+		assertThat(this.api.get(path).body()).doesNotContain(warning);
+	}
+
+	@ParameterizedTest
 	@CsvSource(delimiter = ';', textBlock = """
 			bad.yml         ; a: [                                     ; bad.yml: The file cannot be read
 			bad.yml         ; spring.config.activate.on-profile: a & b ; a & b

@@ -159,7 +159,8 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	/**
 	 * Returns a warning for each unsorted map with a {@code *} in a key, because Roster
 	 * sorts the keys and the order of patterns may matter. Also warns about each property
-	 * that is left out because a later document spells its name differently.
+	 * that selects files or profiles, or that is left out because a later document spells
+	 * its name differently.
 	 * @param application the name of the application, for the messages
 	 * @return a message for each difference
 	 */
@@ -172,6 +173,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 						"%s: the order of the map '%s' changes, because Roster sorts its keys. If the order of its patterns matters, use a list, or keep the map in the application."
 							.formatted(context, map));
 			}
+			values.keySet().forEach((key) -> FileSelection.warning(context, key).ifPresent(warnings::add));
 		});
 		this.respelled.forEach((earlier, later) -> warnings.add(
 				"%s: %s is left out, because a later document has %s. If these are different keys of a map, write the keys in brackets."

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 
 import io.roster.http.problem.InvalidRequestException;
 
@@ -21,12 +20,6 @@ public final class RepositoryFiles {
 	 * The file extensions in Spring Boot's order of priority, lowest first.
 	 */
 	private static final List<String> EXTENSIONS = List.of("yaml", "yml", "properties");
-
-	/**
-	 * The pattern of the properties that control which other files Spring Boot reads.
-	 */
-	private static final Pattern SELECTS_FILES = Pattern
-		.compile("spring\\.(config\\.import|profiles\\.(active|include|default|group\\..+))(\\[\\d+])?");
 
 	private final String application;
 
@@ -89,22 +82,13 @@ public final class RepositoryFiles {
 	/**
 	 * Returns warnings about values that behave differently in Roster than in Config
 	 * Server, assuming that a single profile is active. Covers a different priority of
-	 * shared and own values, the warnings of the merged file, and properties that select
-	 * files or profiles.
+	 * shared and own values, and the warnings of the merged file.
 	 * @return a message for each of these values
 	 */
 	public List<String> warnings() {
 		ConfigFile values = merge(this.ownFiles);
 		List<String> warnings = priorityWarnings(values);
 		warnings.addAll(values.warnings(this.application));
-		for (Map<String, String> profile : values.profiles().values()) {
-			for (String key : profile.keySet()) {
-				if (SELECTS_FILES.matcher(key).matches()) {
-					warnings.add("%s of %s selects no files or profiles in Roster. Set it in the application itself."
-						.formatted(key, this.application));
-				}
-			}
-		}
 		return warnings;
 	}
 

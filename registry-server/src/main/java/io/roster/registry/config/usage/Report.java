@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param revision the version up to which the instance has read all values
  * @param contexts the paths of the configuration contexts that the instance imports
  * @param entries one entry for each value that the instance refuses or has a note about
- * @param missed the notes on values that the instance lacked at its start, even if it
- * has a worse state for them
+ * @param missed the notes on values that the instance lacked at its start, even if it has
+ * a worse state for them
  * @param complete whether the instance uses all other values that it has read
  * @param hiddenLists the application's own lists that are hidden by stored lists
  */

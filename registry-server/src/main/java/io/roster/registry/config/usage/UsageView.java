@@ -1,6 +1,7 @@
 package io.roster.registry.config.usage;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -14,6 +15,14 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 		@Schema(description = "The states that have instances, the worst first") List<Group> states,
 		@Schema(description = "Side effects of the value, such as a hidden list. Missing if there are none",
 				example = "[\"The stored list stops hides 4 elements\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<String> warnings) {
+
+	/**
+	 * Returns a copy with a further warning.
+	 */
+	public UsageView withWarning(String warning) {
+		return new UsageView(this.instances, this.states,
+				Stream.concat(this.warnings.stream(), Stream.of(warning)).toList());
+	}
 
 	/**
 	 * The instances in one state.

@@ -246,6 +246,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 			.flatMap((diff) -> diff.edits(this.options.requireUse).stream())
 			.toList();
 		UsageWait wait = new UsageWait(terminal(), api, this.options);
+		diffs.forEach((diff) -> wait.omitWarnings(diff.warnings()));
 		wait.await(edits);
 		diffs.forEach((diff) -> diff.addUsage(wait, edits));
 		printJson(diffs);

@@ -72,8 +72,13 @@ public record ConfigDiff(String application, JsonObject json) {
 	 * unchanged value that looks like a password in plain text.
 	 */
 	public void printWarnings(Terminal terminal) {
-		this.json.getArray("warnings", new JsonArray()).forEach((warning) -> terminal.printError(warning.toString()));
+		warnings().forEach(terminal::printError);
 		edits(true).forEach((edit) -> PlainPasswords.warn(edit, terminal));
+	}
+
+	/** Returns the server's warnings about the file. */
+	List<String> warnings() {
+		return this.json.getArray("warnings", new JsonArray()).stream().map(String::valueOf).toList();
 	}
 
 	/**

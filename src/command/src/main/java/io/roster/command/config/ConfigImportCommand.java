@@ -70,6 +70,7 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 		// because the values are already stored.
 		List<ConfigEdit> edits = diff.edits(this.options.requireUse || !diff.hasChanges());
 		UsageWait wait = new UsageWait(terminal(), api, this.options);
+		wait.omitWarnings(diff.warnings());
 		wait.await(edits);
 		diff.addUsage(wait, edits);
 		terminal().printJson(diff.json());

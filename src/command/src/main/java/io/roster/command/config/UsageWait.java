@@ -3,6 +3,7 @@ package io.roster.command.config;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,6 +44,8 @@ public final class UsageWait {
 	private final Map<ConfigEdit, ValueUsage> usages = new LinkedHashMap<>();
 
 	private final List<String> unknownReasons = new ArrayList<>();
+
+	private final Set<String> printedWarnings = new HashSet<>();
 
 	public UsageWait(Terminal terminal, Api api, WriteOptions options) {
 		this.terminal = terminal;
@@ -129,6 +132,13 @@ public final class UsageWait {
 		return (usage != null) ? usage.json() : new JsonObject();
 	}
 
+	/**
+	 * Keeps {@link #report} from repeating warnings that were printed before the change.
+	 */
+	void omitWarnings(List<String> printed) {
+		this.printedWarnings.addAll(printed);
+	}
+
 	private void print() {
 		List<String> summaries = this.usages.values().stream().map(ValueUsage::summary).distinct().toList();
 		boolean isUniform = this.unknownReasons.isEmpty() && summaries.size() == 1;
@@ -181,8 +191,8 @@ public final class UsageWait {
 			}
 		});
 		if (!idle.isEmpty()) {
-			this.terminal
-				.printError("no running instance imports the configuration of " + Names.abbreviated(idle) + ".");
+			this.terminal.printError("no running instance imports the configuration of " + Names.abbreviated(idle)
+					+ ". " + ValueUsage.RUNNER_HINT);
 		}
 	}
 
@@ -196,6 +206,7 @@ public final class UsageWait {
 		print();
 		Set<String> warnings = new LinkedHashSet<>();
 		this.usages.values().forEach((usage) -> warnings.addAll(usage.warnings()));
+		warnings.removeAll(this.printedWarnings);
 		warnings.forEach((warning) -> this.terminal.printError("warning: " + warning));
 		warnOfUnusedApplications();
 		for (String message : this.unknownReasons.stream().limit(MAX_LISTED).toList()) {

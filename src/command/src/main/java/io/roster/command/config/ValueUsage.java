@@ -23,19 +23,23 @@ public record ValueUsage(JsonObject json) {
 
 	static final String UNKNOWN_LABEL = "unknown for";
 
+	static final String RUNNER_HINT = "An instance gets no changes until each ApplicationRunner "
+			+ "and CommandLineRunner has returned.";
+
 	private static final Map<String, String> STATE_LABELS = Map.of(IN_USE, "in use by", REFUSED, "refused by",
 			"RESTART", "taken only at a restart by", "OVERRIDDEN", "overridden in", "PENDING", "no answer from",
 			"UNREAD", "not read by");
 
 	/**
 	 * Prints a warning if no running instance imports the application's configuration,
-	 * suggesting a similar name if the server found one.
+	 * suggesting a similar name if the server found one, and a runner that never returns
+	 * otherwise.
 	 */
 	public static void warnIfNoInstances(JsonObject application, Terminal terminal) {
 		if (application.getInt("instances", -1) == 0) {
 			String nearest = application.getString("nearest");
-			String suggestion = (nearest != null) ? " Did you mean " + nearest + "?" : "";
-			terminal.printError("no running instance imports the configuration of %s.%s"
+			String suggestion = (nearest != null) ? "Did you mean " + nearest + "?" : RUNNER_HINT;
+			terminal.printError("no running instance imports the configuration of %s. %s"
 				.formatted(application.getString("application"), suggestion));
 		}
 	}

@@ -39,9 +39,8 @@ record MissedValues(JsonObject json) {
 		String pronoun = (count == 1) ? "it" : "them";
 		String restarted = instances.isEmpty() ? pronoun : Names.abbreviated(instances, count);
 		String keys = Names.abbreviated(getStrings(application, "keys"), application.getInt("keyCount"));
-		return new ProblemMessage(
-				"%s: %s started without stored values. Restart %s.".formatted(application.getString("name"), subject,
-						restarted),
+		return new ProblemMessage("%s: %s started without stored values. Restart %s."
+			.formatted(application.getString("name"), subject, restarted),
 				"Other values may still be in use for " + keys + ".");
 	}
 

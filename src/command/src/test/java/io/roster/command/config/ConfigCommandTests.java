@@ -2,6 +2,8 @@ package io.roster.command.config;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -11,6 +13,7 @@ import io.roster.command.StubServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -104,6 +107,24 @@ class ConfigCommandTests {
 		assertThat(run.code()).isZero();
 		assertThat(run.err().contains("looks like a password")).isEqualTo(hasWarning);
 		assertThat(run.err()).doesNotContain("s3cret");
+	}
+
+	@Test
+	void aWarningOfTheServerIsPrintedOnce(@TempDir Path folder) throws Exception {
+		this.server.answer("GET /config/bikesvc", """
+				{'instances':0,'properties':{'price':{'value':'3','usage':{'states':[],'warnings':['no effect']}}}}""");
+		this.server.answer("POST /config/bikesvc/file/diff", """
+				{'changes':[],'unchanged':[{'key':'price','before':'3','value':'3'}],'warnings':['no effect']}""");
+		Path file = Files.writeString(folder.resolve("bikesvc.yml"), "price: 3");
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "3").err()).containsOnlyOnce("no effect");
+		assertThat(this.server.run("config", "import", "bikesvc", file.toString()).err()).containsOnlyOnce("no effect");
+	}
+
+	@Test
+	void withoutInstancesTheHintNamesARunner() {
+		this.server.answer("GET /config/bikesvc", "{'application':'bikesvc','instances':0,'properties':{}}");
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "4").err()).contains("no running instance",
+				"ApplicationRunner");
 	}
 
 	@Test

@@ -309,7 +309,8 @@ class StatusCommandTests {
 				{'missed':{'count':1,'applications':[{'name':'bikesvc','instanceCount':1,'instances':['vm:80'],
 				'keyCount':2,'keys':['db.url','price']}]}}""");
 		Run run = this.server.run("status");
-		assertThat(run.lines()).endsWith("! bikesvc: 1 instance has started without stored values. Restart vm:80.",
+		assertThat(run.out().lines()).endsWith(
+				"! bikesvc: 1 instance has started without stored values. Restart vm:80.",
 				"  Other values may still be in use for db.url, price.");
 		assertThat(run.code()).isEqualTo(1);
 	}
@@ -319,7 +320,7 @@ class StatusCommandTests {
 		String application = "{'name':'a%d','instanceCount':40,'instances':['x','y'],'keyCount':90,'keys':['k']}";
 		this.server.answer("GET /config", "{'missed':{'count':30,'applications':%s}}"
 			.formatted(IntStream.range(0, 7).mapToObj(application::formatted).toList()));
-		assertThat(this.server.run("status").lines()).endsWith(
+		assertThat(this.server.run("status").out().lines()).endsWith(
 				"! a4: 40 instances have started without stored values. Restart x, y and 38 more.",
 				"  Other values may still be in use for k and 89 more.",
 				"! More applications have started without stored values.", "  Restart a5, a6 and 23 more.");
