@@ -1,14 +1,9 @@
 package io.roster.discovery.directory;
 
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -23,6 +18,7 @@ import io.roster.discovery.InstanceParser;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.InstanceVersion;
 import io.roster.discovery.Layout;
+import io.roster.discovery.file.AtomicFile;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,23 +94,7 @@ record SnapshotFile(Path path, InstanceParser instanceParser) {
 			.map(StoredInstance::of)
 			.toList();
 		Stored stored = new Stored(FORMAT, this.instanceParser.root(), asOf.toEpochMilli(), instances);
-		Path folder = this.path.getParent();
-		if (folder == null) {
-			throw new IOException(this.path + " is not a file");
-		}
-		Files.createDirectories(folder);
-		Path tempFile = Files.createTempFile(folder, this.path.getFileName().toString(), ".tmp");
-		try {
-			try (FileChannel channel = FileChannel.open(tempFile, StandardOpenOption.WRITE);
-					OutputStream out = Channels.newOutputStream(channel)) {
-				out.write(MAPPER.writeValueAsBytes(stored));
-				channel.force(true);
-			}
-			Files.move(tempFile, this.path, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-		}
-		finally {
-			Files.deleteIfExists(tempFile);
-		}
+		AtomicFile.replace(this.path, MAPPER.writeValueAsBytes(stored));
 	}
 
 	/**

@@ -1,5 +1,8 @@
 package io.roster.config.spring;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -8,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.roster.config.spring.ConfigImportLoader.PendingImport;
 import io.roster.config.spring.report.PeerReports;
+import io.roster.config.spring.snapshot.ValuesFile;
 import io.roster.config.spring.startup.FallbackRule;
 import io.roster.config.spring.startup.StartCheck;
 import io.roster.config.spring.trial.ConfigState;
@@ -24,6 +28,7 @@ import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
@@ -53,9 +58,10 @@ import org.springframework.security.crypto.encrypt.TextEncryptor;
  * and the credentials of ZooKeeper. The connection becomes the {@link CuratorFramework}
  * bean of the application.
  * <p>
- * If ZooKeeper does not answer, the start waits once, for the connection timeout. Then an
- * application with {@code optional:zookeeper:} starts without the imported values, and
- * reads them as soon as ZooKeeper answers. Without {@code optional:}, the start fails.
+ * If ZooKeeper does not answer, the start waits once, for the connection timeout. Then
+ * the application starts with its {@link ValuesFile}, and reads the imported values as
+ * soon as ZooKeeper answers. Without that file, only an application with
+ * {@code optional:zookeeper:} starts.
  * <p>
  * In a test, an optional import does not wait if the connection is refused. A test slice
  * skips an optional import, unless the test has its own address or import. The bootstrap
@@ -192,7 +198,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		ClientTls tls = this.bootstrap.getOrElse(ClientTls.class, null);
 		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
 		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values().contexts());
-		config.start(read(mirrors, imports, properties, config));
+		ValuesFile file = ValuesFile.of(environment, config.values().contexts());
+		config.start(read(mirrors, imports, properties, config, file));
 		boolean isBootstrap = isBootstrap(application);
 		StartCheck check;
 		try {
@@ -214,7 +221,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 		exposeToContext(client, imports);
 		this.bootstrap.addCloseListener((event) -> {
-			ConfigUpdates updates = new ConfigUpdates(event.getApplicationContext(), config, mirrors, check);
+			ConfigUpdates updates = new ConfigUpdates(event.getApplicationContext(), config, mirrors, check, file);
 			this.bootstrap.register(ConfigUpdates.class, InstanceSupplier.of(updates));
 		});
 	}
@@ -259,7 +266,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	}
 
 	private StoredValues read(ConfigMirrors mirrors, List<PendingImport> imports, ZookeeperProperties properties,
-			ConfigState config) {
+			ConfigState config, @Nullable ValuesFile file) {
 		boolean inTest = new TestEnvironment(config.environment()).isTest();
 		CuratorFramework client = mirrors.coordination().client();
 		List<String> requiredContexts = imports.stream()
@@ -270,29 +277,41 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			boolean skipsWait = inTest && requiredContexts.isEmpty()
 					&& ConnectString.isRefused(client.getZookeeperClient().getCurrentConnectionString());
 			if (!skipsWait && awaitConnection(client, properties)) {
-				return mirrors.read(StoredValues.NONE, (context, denial) -> {
-					if (requiredContexts.contains(context)) {
-						throw new IllegalStateException(denial);
+				try {
+					return readFromZooKeeper(mirrors, requiredContexts, config);
+				}
+				catch (IllegalStateException ex) {
+					// The file also helps if the connection is lost during the read.
+					if (file == null || client.getZookeeperClient().isConnected()) {
+						throw ex;
 					}
-					this.log.error("The configuration in znode " + context + " was not read. " + denial);
-					config.markIncomplete(context);
-				});
+				}
 			}
 			String address = properties.getConnectString();
 			String problem = Objects.requireNonNullElse(ConnectionProblem.find(address, mirrors.coordination().tls()),
 					"No ZooKeeper ensemble answers at " + address);
 			String message = "The configuration in ZooKeeper was not read. " + problem + " (" + CONNECT_STRING + ")";
 			if (skipsWait) {
-				// Most tests are meant to run without ZooKeeper.
+				// Most tests are meant to run without stored values.
 				this.log.warn(message);
+				return StoredValues.NONE;
 			}
-			else {
-				this.log.error(message);
+			this.log.error(message);
+			String remedy = "Set roster.config.snapshot-file for a start with the last values.";
+			if (file != null) {
+				try {
+					return readSnapshot(file);
+				}
+				catch (IOException ex) {
+					// A failed start prints only its exception, and not this log.
+					remedy = "The snapshot %s is not used: %s.".formatted(file.path(), ex.getMessage());
+					this.log.warn(remedy);
+				}
 			}
 			if (!requiredContexts.isEmpty()) {
 				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, address,
 						problem + ", and spring.config.import=zookeeper: needs one. "
-								+ "Write optional:zookeeper: for an application that may start without it.");
+								+ "Write optional:zookeeper: for an application that may start without it. " + remedy);
 			}
 		}
 		catch (RuntimeException ex) {
@@ -304,6 +323,24 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			this.log.error("The configuration in ZooKeeper was not read", ex);
 		}
 		return StoredValues.NONE;
+	}
+
+	private StoredValues readFromZooKeeper(ConfigMirrors mirrors, List<String> requiredContexts, ConfigState config) {
+		return mirrors.read(StoredValues.NONE, (context, denial) -> {
+			if (requiredContexts.contains(context)) {
+				throw new IllegalStateException(denial);
+			}
+			this.log.error("The configuration in znode " + context + " was not read. " + denial);
+			config.markIncomplete(context);
+		});
+	}
+
+	private StoredValues readSnapshot(ValuesFile file) throws IOException {
+		ValuesFile.Content content = file.read();
+		long minutes = Math.max(0, Duration.between(content.savedAt(), Instant.now()).toMinutes());
+		this.log.warn("The application starts with the values in %s, which were saved %d h %d min ago"
+			.formatted(file.path(), minutes / 60, minutes % 60));
+		return content.values();
 	}
 
 	private CuratorFramework newClient(ZookeeperProperties properties) {

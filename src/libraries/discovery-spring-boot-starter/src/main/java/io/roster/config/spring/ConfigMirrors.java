@@ -202,7 +202,7 @@ public final class ConfigMirrors {
 				// The remaining markers identify the tree.
 			}
 		}
-		markers.add("session " + client.getZookeeperClient().getInstanceIndex());
+		markers.add(StoredValues.SESSION_MARKER + client.getZookeeperClient().getInstanceIndex());
 		return markers;
 	}
 

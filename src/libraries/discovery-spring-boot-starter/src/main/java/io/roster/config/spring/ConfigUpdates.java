@@ -1,5 +1,6 @@
 package io.roster.config.spring;
 
+import java.time.Clock;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -15,8 +16,11 @@ import java.util.stream.Stream;
 import io.roster.config.spring.beans.BeanUses;
 import io.roster.config.spring.beans.RebindableBeans;
 import io.roster.config.spring.beans.Rebinder;
+import io.roster.config.spring.report.MissedValues;
 import io.roster.config.spring.report.ReportPublisher;
 import io.roster.config.spring.report.UsageReport;
+import io.roster.config.spring.snapshot.ValuesFile;
+import io.roster.config.spring.snapshot.ValuesSaver;
 import io.roster.config.spring.startup.StartCheck;
 import io.roster.config.spring.trial.ConfigState;
 import io.roster.config.spring.trial.LogLevels;
@@ -35,6 +39,7 @@ import org.springframework.beans.factory.BeanFactoryUtils;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
+import org.springframework.boot.context.event.ApplicationStartedEvent;
 import org.springframework.cloud.autoconfigure.RefreshAutoConfiguration.RefreshProperties;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
 import org.springframework.cloud.context.refresh.ContextRefresher;
@@ -72,6 +77,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private final ReportPublisher report;
 
+	private final MissedValues missed = new MissedValues();
+
+	private final @Nullable ValuesSaver saver;
+
 	private final ThreadPoolExecutor executor = new ThreadPoolExecutor(1, 1, 10, TimeUnit.SECONDS,
 			new ArrayBlockingQueue<>(1), new DaemonThreads("roster-config-refresh"),
 			new ThreadPoolExecutor.DiscardPolicy());
@@ -100,7 +109,8 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	 * records lookups, enables the logging of refusals, and subscribes to the mirrors so
 	 * that each change schedules an update.
 	 */
-	ConfigUpdates(ConfigurableApplicationContext context, ConfigState config, ConfigMirrors mirrors, StartCheck check) {
+	ConfigUpdates(ConfigurableApplicationContext context, ConfigState config, ConfigMirrors mirrors, StartCheck check,
+			@Nullable ValuesFile file) {
 		DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
 		config.useEnvironment(context.getEnvironment());
 		this.context = context;
@@ -125,6 +135,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		beans.registerDisposableBean("rosterConfigMirrors", mirrors.coordination()::close);
 		beans.registerSingleton("rosterStepCheck",
 				(BeanFactoryInitializer<DefaultListableBeanFactory>) (all) -> checkBeansInAdvance());
+		this.saver = (file != null) ? new ValuesSaver(file, Clock.systemUTC()) : null;
+		if (this.saver != null) {
+			beans.registerDisposableBean("rosterConfigSnapshot", this.saver::close);
+		}
 		mirrors.onChange(this::schedule);
 	}
 
@@ -242,6 +256,11 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			this.ready = true;
 			schedule();
 		}
+		else if (event instanceof ApplicationStartedEvent started
+				&& this.context.equals(started.getApplicationContext())) {
+			// A job may end before its first report.
+			saveValues();
+		}
 		else if (event instanceof RefreshScopeRefreshedEvent) {
 			this.uses.scheduledBeanNames().forEach((name) -> runSafely(() -> this.context.getBean(name)));
 		}
@@ -336,8 +355,12 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	private StoredValues read(StoredValues before) {
 		long session = this.report.session();
+		boolean isFirstRead = !this.lastRead.isFromZooKeeper();
 		this.lastRead = this.mirrors.read(before, (denied, reason) -> log.debug("{} was not read. {}", denied, reason));
 		this.lastReadSession = session;
+		if (isFirstRead) {
+			this.missed.record(this.config, this.lastRead);
+		}
 		return this.lastRead;
 	}
 
@@ -354,8 +377,16 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	private synchronized void publishReport() {
-		this.report.publish(new UsageReport(this.config, this.uses, this.lastRead, this.autoRefresh),
+		saveValues();
+		this.report.publish(new UsageReport(this.config, this.uses, this.lastRead, this.autoRefresh), this.missed,
 				this.lastReadSession);
+	}
+
+	/** A start without ZooKeeper must neither empty the file, nor make it look newer. */
+	private void saveValues() {
+		if (this.saver != null && this.config.stored().isFromZooKeeper()) {
+			this.saver.save(this.config.usedAsStored());
+		}
 	}
 
 }

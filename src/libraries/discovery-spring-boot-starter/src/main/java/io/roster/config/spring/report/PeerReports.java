@@ -40,6 +40,9 @@ public final class PeerReports {
 	 * path of a report does not name its application.
 	 */
 	public List<ReportOnConfig> read(String application) {
+		if (!this.client.getZookeeperClient().isConnected()) {
+			return List.of();
+		}
 		try {
 			List<ReportOnConfig> reports = new ArrayList<>(readBelow(FALLBACK_PARENT, application));
 			for (String bucket : ReportNode.BUCKETS) {

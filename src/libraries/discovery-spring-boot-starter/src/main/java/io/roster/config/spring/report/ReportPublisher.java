@@ -51,8 +51,8 @@ public final class ReportPublisher {
 	 * Publishes the owner's part of the report in the background.
 	 * @param session the {@linkplain #session() session} in which the values were read
 	 */
-	public void publish(UsageReport usage, long session) {
-		outermost().update(this.owner, usage.evaluate(), session);
+	public void publish(UsageReport usage, MissedValues missed, long session) {
+		outermost().update(this.owner, missed.mark(usage.evaluate()), session);
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.roster.config.spring.trial;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -20,6 +21,7 @@ import io.roster.config.spring.values.Placeholders;
 import io.roster.config.spring.values.PropertyChange;
 import io.roster.config.spring.values.PropertyReader;
 import io.roster.config.spring.values.StoredValues;
+import io.roster.config.spring.values.StoredValues.StoredValue;
 import io.roster.config.spring.values.ValueAddress;
 import io.roster.config.spring.values.ValueHistory.Version;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +54,8 @@ public final class ConfigState {
 	private final InconclusiveTrials inconclusive = new InconclusiveTrials();
 
 	private final UnaryOperator<String> decryptor;
+
+	private final Map<String, String> encryptedByDecrypted = new ConcurrentHashMap<>();
 
 	/** The properties that depend on a value that is stored, or still in use. */
 	private volatile Set<ConfigurationPropertyName> pushedNames = Set.of();
@@ -107,6 +111,23 @@ public final class ConfigState {
 	}
 
 	/**
+	 * Returns the values in use, in the form in which they were stored. In place of a
+	 * refused value, the result has the last good one, if there is any.
+	 */
+	public StoredValues usedAsStored() {
+		StoredValues read = this.stored;
+		Map<ValueAddress, StoredValue> used = new HashMap<>();
+		this.values.used().forEach((key, text) -> {
+			StoredValue value = read.values().get(key);
+			if (value == null || !value.text().equals(text)) {
+				value = new StoredValue(this.encryptedByDecrypted.getOrDefault(text, text), 0, Instant.EPOCH);
+			}
+			used.put(key, value);
+		});
+		return new StoredValues(used, Set.of(), read.treeMarkers(), 0);
+	}
+
+	/**
 	 * Records the initial values, decrypts them, and puts them all into use, as an
 	 * {@link #update} without any reader. {@code StartCheck} reverts invalid values
 	 * later.
@@ -147,7 +168,9 @@ public final class ConfigState {
 			return text;
 		}
 		try {
-			return this.decryptor.apply(text.substring(CIPHER.length()));
+			String decrypted = this.decryptor.apply(text.substring(CIPHER.length()));
+			this.encryptedByDecrypted.put(decrypted, text);
+			return decrypted;
 		}
 		catch (RuntimeException ex) {
 			log.debug("A value cannot be decrypted", ex);
@@ -294,7 +317,7 @@ public final class ConfigState {
 
 	/** {@code ENC(} is jasypt's encryption marker. */
 	private boolean isLiteral(ValueAddress key, @Nullable String value) {
-		StoredValues.StoredValue stored = this.stored.values().get(key);
+		StoredValue stored = this.stored.values().get(key);
 		return value == null || (stored != null && stored.text().equals(value) && !value.contains("ENC("));
 	}
 

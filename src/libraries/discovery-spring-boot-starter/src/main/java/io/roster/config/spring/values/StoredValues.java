@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -27,6 +28,19 @@ public record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddre
 		long revision) {
 
 	public static final StoredValues NONE = new StoredValues(Map.of(), Set.of(), Set.of(), 0);
+
+	/** The beginning of the tree marker that numbers the sessions of this process. */
+	public static final String SESSION_MARKER = "session ";
+
+	/** Returns whether this process has read the values from ZooKeeper. */
+	public boolean isFromZooKeeper() {
+		return this.treeMarkers.stream().anyMatch((marker) -> marker.startsWith(SESSION_MARKER));
+	}
+
+	/** Returns the tree markers that also have a meaning for another process. */
+	public List<String> lastingTreeMarkers() {
+		return this.treeMarkers.stream().filter((marker) -> !marker.startsWith(SESSION_MARKER)).toList();
+	}
 
 	/**
 	 * Creates the next snapshot from newly read values. A missing value is retained and

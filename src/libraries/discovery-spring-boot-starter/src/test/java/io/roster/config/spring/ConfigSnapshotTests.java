@@ -1,0 +1,255 @@
+package io.roster.config.spring;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+import io.roster.discovery.report.ReportOnConfig.Note;
+import io.roster.discovery.spring.TestApplication;
+import io.roster.ensemble.LocalEnsemble;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryUntilElapsed;
+import org.awaitility.Awaitility;
+import org.awaitility.core.ConditionFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
+
+import org.springframework.boot.SpringApplication;
+import org.springframework.boot.context.properties.ConfigurationProperties;
+import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.security.crypto.encrypt.Encryptors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** An application starts while ZooKeeper does not answer, as after a power cut. */
+@ExtendWith(OutputCaptureExtension.class)
+@Tag("slow")
+class ConfigSnapshotTests {
+
+	private static final ConditionFactory AWAIT = Awaitility.await().atMost(Duration.ofSeconds(60));
+
+	private static final String REQUIRED = "--spring.config.import=zookeeper:";
+
+	private static final String OPTIONAL = "--spring.config.import=optional:zookeeper:";
+
+	private static final String MISSED = "restart: " + Note.MISSED_AT_START;
+
+	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
+
+	private final CuratorFramework client = CuratorFrameworkFactory.newClient(this.ensemble.connectString(),
+			new RetryUntilElapsed(60_000, 100));
+
+	private final ConfigOperator operator = new ConfigOperator(this.ensemble, this.client, "shop");
+
+	private Path file;
+
+	private String withFile;
+
+	private boolean isStopped;
+
+	@BeforeEach
+	void store(@TempDir Path folder) throws Exception {
+		this.file = folder.resolve("state/values");
+		this.withFile = "roster.config.snapshot-file=" + this.file;
+		this.client.start();
+		this.operator.write("price.cents=275", "database.url=production");
+		this.client.create().creatingParentsIfNeeded().forPath("/roster/refusals");
+	}
+
+	@AfterEach
+	void stop() {
+		this.client.close();
+		this.ensemble.close();
+	}
+
+	@Test
+	void anApplicationStartsWithItsSavedValuesAndThenFollowsZooKeeper(CapturedOutput output) throws Exception {
+		try (ConfigurableApplicationContext running = start(REQUIRED, this.withFile)) {
+			this.operator.push("price.cents=300");
+			this.operator.push("price.cents=refused");
+			assertThat(state(running)).isEqualTo("300 production");
+		}
+		assertThat(this.file).content().doesNotContain("refused");
+		this.operator.write("price.cents=325");
+		stopZooKeeper();
+		start(REQUIRED, this.withFile).close();
+		try (ConfigurableApplicationContext early = start(REQUIRED, this.withFile)) {
+			assertThat(state(early)).isEqualTo("300 production");
+			assertThat(output).contains(this.file + ", which were saved 0 h");
+			startZooKeeper();
+			assertThat(state(early)).isEqualTo("325 production");
+			assertThat(this.operator.shown("price.cents")).isEqualTo("in use");
+			assertThat(this.operator.shown("database.url")).isEqualTo("in use");
+			this.operator.push("database.url=next");
+			assertThat(this.operator.shown("database.url")).startsWith("restart").isNotEqualTo(MISSED);
+		}
+	}
+
+	@Test
+	void aStartWithoutAValueIsReportedOnlyIfAnotherOneMayStillBeInUse() throws Exception {
+		this.operator.write("database.user=shop", "nobody.reads=this");
+		stopZooKeeper();
+		try (ConfigurableApplicationContext early = start(OPTIONAL, "database.url=development", "database.user=shop")) {
+			startZooKeeper();
+			assertThat(state(early)).isEqualTo("275 development");
+			assertThat(this.operator.shown("database.url")).isEqualTo(MISSED);
+			for (String key : List.of("price.cents", "database.user", "nobody.reads")) {
+				assertThat(this.operator.shown(key)).doesNotContain(Note.MISSED_AT_START);
+			}
+		}
+	}
+
+	@Test
+	void aStartWithADeletedValueIsReported() throws Exception {
+		start(REQUIRED, this.withFile).close();
+		this.operator.write("database.url");
+		stopZooKeeper();
+		try (ConfigurableApplicationContext early = start(OPTIONAL, this.withFile)) {
+			startZooKeeper();
+			assertThat(state(early)).isEqualTo("275 production");
+			assertThat(this.operator.shown("database.url")).isEqualTo(MISSED);
+		}
+	}
+
+	@Test
+	void anApplicationWithoutARefreshReportsEachMissedValueThatItReads() throws Exception {
+		stopZooKeeper();
+		try (ConfigurableApplicationContext early = start(OPTIONAL,
+				"spring.cloud.zookeeper.config.watcher.enabled=false")) {
+			startZooKeeper();
+			assertThat(state(early)).isEqualTo("0 null");
+			assertThat(this.operator.shown("price.cents")).isEqualTo(MISSED);
+		}
+	}
+
+	@Test
+	@DisabledOnOs(OS.WINDOWS)
+	void theFileIsPrivateAndKeepsALastGoodValueEncrypted() throws Exception {
+		String encrypted = "{cipher}" + Encryptors.text("key", "deadbeef").encrypt("s3cret");
+		this.operator.write("database.url=" + encrypted);
+		try (ConfigurableApplicationContext running = start(REQUIRED, this.withFile, "encrypt.key=key")) {
+			this.operator.push("database.url={cipher}wrong", "price.cents=1");
+			this.operator.push("price.cents=2");
+			assertThat(state(running)).endsWith("s3cret");
+		}
+		assertThat(this.file).content().contains(encrypted).doesNotContain("s3cret", "wrong");
+		assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(this.file))).isEqualTo("rw-------");
+		stopZooKeeper();
+		try (ConfigurableApplicationContext early = start(REQUIRED, this.withFile, "encrypt.key=key")) {
+			assertThat(state(early)).isEqualTo("2 s3cret");
+		}
+	}
+
+	@Test
+	void aForeignOrDamagedFileIsNamedAndNotUsed(CapturedOutput output) throws Exception {
+		start(REQUIRED, this.withFile).close();
+		stopZooKeeper();
+		assertThatThrownBy(() -> start(REQUIRED, this.withFile, "--spring.profiles.active=prod").close());
+		assertThat(output).contains(this.file + " is not used: it lacks the imports");
+		String saved = Files.readString(this.file);
+		for (String content : List.of(saved.replace("\"shop\"", "\"mail\""), saved.substring(0, 99), "")) {
+			Files.writeString(this.file, content);
+			try (ConfigurableApplicationContext early = start(OPTIONAL, this.withFile)) {
+				assertThat(state(early)).isEqualTo("0 null");
+			}
+			assertThat(this.file).hasContent(content);
+		}
+		assertThat(output).contains(this.file + " is not used: it belongs to the application mail",
+				this.file + " is not used: it is damaged");
+	}
+
+	@Test
+	void aFileThatCannotBeWrittenStopsNeitherTheStartNorAPush(CapturedOutput output) throws Exception {
+		Files.createFile(this.file.getParent());
+		try (ConfigurableApplicationContext running = start(REQUIRED, this.withFile)) {
+			this.operator.push("price.cents=300");
+			assertThat(state(running)).isEqualTo("300 production");
+			AWAIT.untilAsserted(() -> assertThat(output).containsOnlyOnce(this.file + " cannot be written"));
+			Files.delete(this.file.getParent());
+			AWAIT.untilAsserted(() -> assertThat(this.file).content().contains("\"300\""));
+		}
+	}
+
+	private ConfigurableApplicationContext start(String... settings) {
+		SpringApplication application = TestApplication.application(this.ensemble, TestApplication.NO_SERVER,
+				"spring.cloud.config.enabled=false");
+		application.addPrimarySources(List.of(Beans.class));
+		Stream<String> common = Stream.of("spring.application.name=shop", "spring.cloud.zookeeper.config.enabled=true",
+				"spring.cloud.zookeeper.connection-timeout=" + (this.isStopped ? "200ms" : "30s"),
+				"roster.discovery.startup-wait=0s");
+		application.addInitializers((context) -> context.getEnvironment()
+			.getPropertySources()
+			.addLast(new MapPropertySource("own", ownValues(settings))));
+		return application.run(Stream.concat(common, Stream.of(settings))
+			.filter((setting) -> !setting.startsWith("database."))
+			.map((setting) -> setting.startsWith("--") ? setting : "--" + setting)
+			.toArray(String[]::new));
+	}
+
+	/** Arguments would override the stored values, unlike the application's own file. */
+	private static Map<String, Object> ownValues(String... settings) {
+		return Stream.of(settings)
+			.filter((setting) -> setting.startsWith("database."))
+			.map((setting) -> setting.split("="))
+			.collect(Collectors.toMap((parts) -> parts[0], (parts) -> parts[1]));
+	}
+
+	private void stopZooKeeper() throws Exception {
+		AWAIT.until(() -> this.operator.report().isMissingNode());
+		this.ensemble.stop(1);
+		this.isStopped = true;
+	}
+
+	/** Returns when the running application has reported on the stored values. */
+	private void startZooKeeper() {
+		this.ensemble.start(1, false);
+		this.isStopped = false;
+		AWAIT.until(() -> this.operator.revision() > 0);
+	}
+
+	private static String state(ConfigurableApplicationContext context) {
+		return context.getBean(Price.class).getCents() + " " + context.getBean(Database.class).url();
+	}
+
+	@EnableConfigurationProperties({ Price.class, Database.class })
+	static class Beans {
+
+	}
+
+	@ConfigurationProperties("database")
+	record Database(String url, String user) {
+	}
+
+	@ConfigurationProperties("price")
+	public static class Price {
+
+		private int cents;
+
+		public int getCents() {
+			return this.cents;
+		}
+
+		public void setCents(int cents) {
+			this.cents = cents;
+		}
+
+	}
+
+}
