@@ -17,6 +17,7 @@ import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.chart.FindingsPage.Row;
 import io.roster.acceptance.console.CallScene;
 import io.roster.acceptance.console.DemoLocks;
+import io.roster.discovery.report.ReportOnConfig.Note;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
@@ -177,6 +178,22 @@ class FindingsIT {
 		}
 		finally {
 			leases.forEach(Http::delete);
+		}
+	}
+
+	@Test
+	@Order(5)
+	void anInstanceHasStartedWithoutAStoredValue() throws Exception {
+		this.scene.writeReport(8020,
+				"""
+						{"application":"billing","instance":"127.0.0.1:8020","revision":"1","contexts":["/config/billing"],
+						"refused":[],"notes":[{"context":"/config/billing","property":"db.url","kind":"restart","reason":"%s"}]}"""
+					.formatted(Note.MISSED_AT_START));
+		try {
+			assertRow("missed", "billing: 1 instance has started without stored values… Restart 127.0.0.1:8020.");
+		}
+		finally {
+			this.scene.report("billing", 8020);
 		}
 	}
 

@@ -80,7 +80,7 @@ public final class CallScene implements AutoCloseable {
 		writeReport(port, json);
 	}
 
-	void writeReport(int port, String json) throws Exception {
+	public void writeReport(int port, String json) throws Exception {
 		this.client.create()
 			.orSetData()
 			.withMode(CreateMode.EPHEMERAL)
