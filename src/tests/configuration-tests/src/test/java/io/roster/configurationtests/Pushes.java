@@ -3,6 +3,7 @@ package io.roster.configurationtests;
 import java.util.List;
 import java.util.stream.Stream;
 
+import ch.qos.logback.classic.LoggerContext;
 import com.example.store.RefreshedBeans;
 import com.example.store.StoreApplication;
 import com.example.store.StoreProperties;
@@ -21,7 +22,9 @@ final class Pushes {
 	}
 
 	static List<Push> webMvc() {
-		return Stream.of(jpa(), feign(), resilience4j(), routes("webmvc"), platform(), ownBeans(), refreshedBeans())
+		return Stream
+			.of(jpa(), feign(), resilience4j(), routes("webmvc"), platform(), ownBeans(), refreshedBeans(),
+					dependentBeans(), logback())
 			.flatMap(List::stream)
 			.toList();
 	}
@@ -62,6 +65,27 @@ final class Pushes {
 				Push.live("refreshed.field", "17", (app) -> app.get("/limit")),
 				Push.any("refreshed.environment", "18", (app) -> app.suppliedBy("environmentReader")),
 				Push.live("store.texts.motto", "Ride on", (app) -> app.suppliedBy("propertiesReader")));
+	}
+
+	private static List<Push> dependentBeans() {
+		return List.of(Push.any("dependent.refreshed.copied.text", "new", (app) -> app.suppliedBy("copyOfRefreshed")),
+				Push.live("dependent.refreshed.called.text", "new", (app) -> app.suppliedBy("callerOfRefreshed")),
+				Push.live("dependent.refreshed.listed.text", "new", (app) -> app.suppliedBy("callerOfList")),
+				Push.any("dependent.properties.copied.text", "new", (app) -> app.suppliedBy("copyOfProperties")),
+				Push.live("dependent.properties.called.text", "new", (app) -> app.suppliedBy("callerOfProperties")),
+				Push.any("dependent.configuration.singleton", "new", (app) -> app.suppliedBy("singletonOfRefreshed")),
+				Push.any("dependent.configuration.lambda", "new", (app) -> app.suppliedBy("lambdaOfRefreshed")),
+				Push.live("dependent.configuration.refreshed", "new", (app) -> app.suppliedBy("refreshedOfRefreshed")),
+				Push.any("dependent.field.copied.text", "new", (app) -> app.suppliedBy("copyOfField")),
+				Push.live("dependent.field.called.text", "new", (app) -> app.suppliedBy("callerOfField")),
+				Push.any("dependent.chain.text", "new", (app) -> app.suppliedBy("endOfChain")),
+				Push.live("dependent.controller", "new", (app) -> app.get("/text")));
+	}
+
+	private static List<Push> logback() {
+		LoggerContext logback = (LoggerContext) LoggerFactory.getILoggerFactory();
+		return List.of(Push.any("log.site", "north", (app) -> logback.getProperty("SITE")),
+				Push.any("log.shared.text", "new", (app) -> logback.getProperty("SHARED")));
 	}
 
 	private static List<Push> platform() {

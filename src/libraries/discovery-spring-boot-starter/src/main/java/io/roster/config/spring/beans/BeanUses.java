@@ -1,7 +1,6 @@
 package io.roster.config.spring.beans;
 
 import java.beans.PropertyDescriptor;
-import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -16,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.trial.ConfigState;
+import io.roster.config.spring.trial.LogLevels;
 import io.roster.config.spring.trial.Reasons;
 import io.roster.config.spring.values.PropertyReader;
 import io.roster.config.spring.values.ValueAddress;
@@ -33,7 +33,6 @@ import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
-import org.springframework.util.ReflectionUtils;
 
 /**
  * Bean post-processor that records how each bean reads properties, before the bean first
@@ -67,6 +66,8 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 * The values that were in use when the bean definitions were loaded.
 	 */
 	private volatile Map<ValueAddress, String> conditionValues = Map.of();
+
+	private volatile Set<ConfigurationPropertyName> loggingNames = Set.of();
 
 	public BeanUses(DefaultListableBeanFactory beans, ConfigState config, RebindableBeans rebindable,
 			Consumer<List<PropertyReader>> onNewReaders) {
@@ -109,6 +110,15 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	public void recordConditionLookups() {
 		this.conditionNames = this.lookups.names();
 		this.conditionValues = this.config.values().used();
+		this.loggingNames = LoggingFile.propertyNames(this.config.environment(), this.beans.getBeanClassLoader());
+	}
+
+	/**
+	 * Returns whether the logging's configuration has read the property at the start. Log
+	 * levels do not count, because they are applied again after each change.
+	 */
+	public boolean isReadByLogging(ConfigurationPropertyName name) {
+		return this.loggingNames.contains(name) && !LogLevels.PREFIX.isAncestorOf(name);
 	}
 
 	/**
@@ -315,8 +325,12 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		});
 		boolean readByCondition = names.stream()
 			.anyMatch((name) -> this.conditionNames.contains(name) && !isGatewayRouteProperty(name));
-		if (readByCondition && !Objects.equals(this.config.values().used().get(key), this.conditionValues.get(key))) {
+		boolean changed = !Objects.equals(this.config.values().used().get(key), this.conditionValues.get(key));
+		if (changed && readByCondition) {
 			verdicts.add(new Verdict(Kind.UNKNOWN, "a condition has read another value at the start"));
+		}
+		if (changed && names.stream().anyMatch(this::isReadByLogging)) {
+			verdicts.add(new Verdict(Kind.UNKNOWN, "the logging has read another value at the start"));
 		}
 		return verdicts.stream().min(Comparator.comparing(Verdict::kind));
 	}
@@ -342,38 +356,10 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			return new Verdict(Kind.UNKNOWN,
 					"it may act at once or need a restart: " + reader.description() + " belongs to a library");
 		}
-		if (isChangeVisibleToDependents(name, bean.type())) {
+		if (Dependents.canSeeChange(this.beans, name, bean.type())) {
 			return Verdict.USED;
 		}
 		return new Verdict(Kind.UNKNOWN, "other beans were built from " + reader.description() + " at the start");
-	}
-
-	/**
-	 * A singleton that has no field for the injected bean has only copied its values. A
-	 * singleton into which a prototype was injected keeps the old instance.
-	 */
-	private boolean isChangeVisibleToDependents(String name, Class<?> type) {
-		String[] dependents = this.beans.getDependentBeans(name);
-		if (dependents.length == 0) {
-			return true;
-		}
-		for (String dependentName : dependents) {
-			Object dependent = BeanCopies.unwrappedSingleton(this.beans, dependentName);
-			if (dependent == null) {
-				return true;
-			}
-			if (this.beans.containsSingleton(name) && hasFieldFor(dependent, type)) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	private static boolean hasFieldFor(Object bean, Class<?> type) {
-		List<Field> fields = new ArrayList<>();
-		ReflectionUtils.doWithFields(bean.getClass(), fields::add,
-				(field) -> field.getType() != Object.class && field.getType().isAssignableFrom(type));
-		return !fields.isEmpty();
 	}
 
 	/**

@@ -79,7 +79,8 @@ public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest
 
 	private boolean isRead(PropertyChange change) {
 		return this.uses.allReaders().anyMatch((reader) -> reader.reads(change.names()))
-				|| !Collections.disjoint(this.uses.lookups().names(), change.names());
+				|| !Collections.disjoint(this.uses.lookups().names(), change.names())
+				|| change.names().stream().anyMatch(this.uses::isReadByLogging);
 	}
 
 	private List<HiddenList> hiddenLists() {
@@ -162,7 +163,8 @@ public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest
 			return Optional.of(Verdict.USED);
 		}
 		for (ConfigurationPropertyName name : names) {
-			if (lookedUp.contains(name) || UNOBSERVABLE_PROPERTIES.matcher(name.toString()).matches()) {
+			boolean isUnobservable = UNOBSERVABLE_PROPERTIES.matcher(name.toString()).matches();
+			if (lookedUp.contains(name) || this.uses.isReadByLogging(name) || isUnobservable) {
 				return Optional.of(new Verdict(Kind.UNKNOWN, "no bean has it, and code may read it once or each time"));
 			}
 		}
