@@ -273,6 +273,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		else if (event instanceof ContextClosedEvent && this.context.equals(event.getSource())) {
 			this.report.withdraw();
 		}
+		else {
+			this.uses.gateway().onEvent(event, this::schedule);
+		}
 	}
 
 	private void schedule() {
@@ -308,6 +311,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			// beans.
 			runSafely(() -> this.context.publishEvent(new EnvironmentChangeEvent(this.config.environment(), keys)));
 			runSafely(() -> this.context.getBeanProvider(RefreshScope.class).ifAvailable(RefreshScope::refreshAll));
+			this.uses.gateway().awaitRefresh();
 			if (changes.stream().anyMatch(this.rebindable::hasFailedToRebind)) {
 				log.warn("A bean has failed. Restart the application to be sure of the changes of {}", keys);
 			}
@@ -350,6 +354,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		List<PropertyChange> accepted = this.config.update(read, this.mirrors::deletionZxid, readers,
 				this.context::isClosed);
 		apply(accepted);
+		this.uses.gateway().expectRefresh(accepted);
 		return accepted;
 	}
 

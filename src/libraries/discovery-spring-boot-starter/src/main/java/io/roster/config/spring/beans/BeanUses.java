@@ -57,6 +57,8 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final PropertyLookups lookups = new PropertyLookups();
 
+	private final GatewayRefreshes gateway;
+
 	/**
 	 * The properties that were looked up while the bean definitions were loaded.
 	 */
@@ -75,6 +77,11 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		this.config = config;
 		this.rebindable = rebindable;
 		this.onNewReaders = onNewReaders;
+		this.gateway = new GatewayRefreshes(beans);
+	}
+
+	public GatewayRefreshes gateway() {
+		return this.gateway;
 	}
 
 	public PropertyLookups lookups() {
@@ -303,7 +310,8 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 			.map(InspectedBean::values)
 			.distinct()
 			.flatMap((values) -> values.keySet().stream());
-		return Stream.concat(initialKeys, this.rebindable.uncertainValues());
+		return Stream.concat(Stream.concat(initialKeys, this.rebindable.uncertainValues()),
+				this.gateway.valuesNotInUse());
 	}
 
 	/**
@@ -316,6 +324,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 */
 	public Optional<Verdict> verdict(ValueAddress key, Set<ConfigurationPropertyName> names) {
 		List<Verdict> verdicts = new ArrayList<>();
+		this.gateway.verdict(key).ifPresent(verdicts::add);
 		this.inspectedBeans.forEach((name, bean) -> {
 			for (PropertyReader reader : bean.readers()) {
 				if (reader.reads(names)) {
