@@ -98,6 +98,7 @@ class ArchitectureTests {
 			entry("config.spring.beans.Dependents", "finds out whether a user's bean has a field for another"),
 			entry("config.spring.beans.References", "finds out whether a user's bean keeps a reference to another"),
 			entry("config.spring.beans.CopiedProperties", "copies a user's field that has no getter"),
+			entry("config.spring.beans.GatewayTrial", "reads how a rate limiter binds its arguments"),
 			entry("config.spring.beans.Injections", "finds the placeholders in the annotations of a user's bean"),
 			entry("config.spring.beans.Rebinder", "finds out whether a user's bean holds threads or connections"),
 			entry("discovery.spring.loadbalancer.redirect.ClientPair",
