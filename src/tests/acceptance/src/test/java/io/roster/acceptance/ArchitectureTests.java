@@ -96,7 +96,6 @@ class ArchitectureTests {
 			entry("coordination.handle.JaasLogin", "only ZooKeeper's client knows its default of the FIPS mode"),
 			entry("config.spring.beans.BeanComparison", "compares the fields of a user's bean and its copy"),
 			entry("config.spring.beans.Dependents", "finds out whether a user's bean has a field for another"),
-			entry("config.spring.beans.References", "finds out whether a user's bean keeps a reference to another"),
 			entry("config.spring.beans.CopiedProperties", "copies a user's field that has no getter"),
 			entry("config.spring.beans.GatewayTrial", "reads how a rate limiter binds its arguments"),
 			entry("config.spring.beans.Injections", "finds the placeholders in the annotations of a user's bean"),

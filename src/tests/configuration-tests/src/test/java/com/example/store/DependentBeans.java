@@ -1,6 +1,7 @@
 package com.example.store;
 
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 import org.springframework.beans.factory.annotation.Value;
@@ -19,9 +20,11 @@ import org.springframework.web.bind.annotation.RestController;
 @Configuration(proxyBeanMethods = false)
 public class DependentBeans {
 
+	/** No field of the bean shows that it keeps its source. */
 	@Bean
-	Supplier<String> copyOfRefreshed(Copied source) {
-		return new Copy(source.getText());
+	Supplier<String> callerInTask(CalledByTask source) {
+		Function<String, String> task = Function.<String>identity().andThen((prefix) -> prefix + source.getText());
+		return () -> task.apply("text: ");
 	}
 
 	@Bean
@@ -63,8 +66,8 @@ public class DependentBeans {
 
 	@Component
 	@RefreshScope
-	@ConfigurationProperties("dependent.refreshed.copied")
-	public static class Copied extends Text {
+	@ConfigurationProperties("dependent.refreshed.task")
+	public static class CalledByTask extends Text {
 
 	}
 
@@ -159,30 +162,8 @@ public class DependentBeans {
 	}
 
 	@Component
-	@ConfigurationProperties("dependent.field.copied")
-	public static class CopiedField extends Text {
-
-	}
-
-	@Component
 	@ConfigurationProperties("dependent.field.called")
 	public static class CalledField extends Text {
-
-	}
-
-	@Configuration
-	public static class CopiesFromField {
-
-		private final CopiedField settings;
-
-		CopiesFromField(CopiedField settings) {
-			this.settings = settings;
-		}
-
-		@Bean
-		Supplier<String> copyOfField() {
-			return new Copy(this.settings.getText());
-		}
 
 	}
 

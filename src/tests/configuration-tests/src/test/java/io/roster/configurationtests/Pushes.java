@@ -68,7 +68,7 @@ final class Pushes {
 	}
 
 	private static List<Push> dependentBeans() {
-		return List.of(Push.any("dependent.refreshed.copied.text", "new", (app) -> app.suppliedBy("copyOfRefreshed")),
+		return List.of(
 				Push.live("dependent.refreshed.called.text", "new", (app) -> app.suppliedBy("callerOfRefreshed")),
 				Push.live("dependent.refreshed.listed.text", "new", (app) -> app.suppliedBy("callerOfList")),
 				Push.any("dependent.properties.copied.text", "new", (app) -> app.suppliedBy("copyOfProperties")),
@@ -76,7 +76,7 @@ final class Pushes {
 				Push.any("dependent.configuration.singleton", "new", (app) -> app.suppliedBy("singletonOfRefreshed")),
 				Push.any("dependent.configuration.lambda", "new", (app) -> app.suppliedBy("lambdaOfRefreshed")),
 				Push.live("dependent.configuration.refreshed", "new", (app) -> app.suppliedBy("refreshedOfRefreshed")),
-				Push.any("dependent.field.copied.text", "new", (app) -> app.suppliedBy("copyOfField")),
+				Push.live("dependent.refreshed.task.text", "new", (app) -> app.suppliedBy("callerInTask")),
 				Push.live("dependent.field.called.text", "new", (app) -> app.suppliedBy("callerOfField")),
 				Push.any("dependent.chain.text", "new", (app) -> app.suppliedBy("endOfChain")),
 				Push.live("dependent.controller", "new", (app) -> app.get("/text")));

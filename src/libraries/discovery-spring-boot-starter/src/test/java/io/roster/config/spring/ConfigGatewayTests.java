@@ -42,6 +42,7 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -291,6 +292,14 @@ class ConfigGatewayTests {
 		try (ConfigurableApplicationContext next = run(operator, "webmvc")) {
 			assertThat(operator.shown(weight)).isEqualTo("in use");
 			assertThat(status(next, "/vans")).isEqualTo(204);
+			String second = route.replace("[0]", "[1]");
+			operator.push(Stream
+				.of(new String[] { weight }, route(route, "new", "Path=/new"),
+						route(second, "blue", "Path=/vans", "Weight=vans, 5"))
+				.flatMap(Stream::of)
+				.toArray(String[]::new));
+			assertThat(operator.report().path("notes")).isEmpty();
+			assertThat(status(next, "/vans")).isEqualTo(204);
 		}
 	}
 
@@ -359,12 +368,20 @@ class ConfigGatewayTests {
 			return (exchange) -> Mono.just("everybody");
 		}
 
-		/** Moves the refresh to another thread, as routes from a database do. */
+		/**
+		 * Moves the refresh to another thread, as routes from a database do. Earlier
+		 * refreshes are quick, because a late success would hide the failure.
+		 */
 		@Bean
 		@ConditionalOnProperty("slow-routes")
 		@Order(Ordered.HIGHEST_PRECEDENCE)
-		RouteLocator slowRoutes() {
-			return () -> Flux.<Route>empty().delaySubscription(Duration.ofMillis(200));
+		RouteLocator slowRoutes(Environment environment) {
+			return () -> {
+				if (!"Path=/b".equals(environment.getProperty(ROUTES + "[0].predicates[0]"))) {
+					return Flux.empty();
+				}
+				return Flux.<Route>empty().delaySubscription(Duration.ofMillis(200));
+			};
 		}
 
 	}

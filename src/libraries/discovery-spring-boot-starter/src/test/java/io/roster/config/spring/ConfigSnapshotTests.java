@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.roster.config.spring.beans.Verdict;
 import io.roster.discovery.report.ReportOnConfig.Note;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
@@ -48,8 +49,6 @@ class ConfigSnapshotTests {
 	private static final String REQUIRED = "--spring.config.import=zookeeper:";
 
 	private static final String OPTIONAL = "--spring.config.import=optional:zookeeper:";
-
-	private static final String MISSED = "restart: " + Note.MISSED_AT_START;
 
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
@@ -98,7 +97,8 @@ class ConfigSnapshotTests {
 			assertThat(this.operator.shown("price.cents")).isEqualTo("in use");
 			assertThat(this.operator.shown("database.url")).isEqualTo("in use");
 			this.operator.push("database.url=next");
-			assertThat(this.operator.shown("database.url")).startsWith("restart").isNotEqualTo(MISSED);
+			assertThat(this.operator.shown("database.url")).startsWith("restart");
+			assertThat(missed()).isEmpty();
 		}
 	}
 
@@ -109,10 +109,7 @@ class ConfigSnapshotTests {
 		try (ConfigurableApplicationContext early = start(OPTIONAL, "database.url=development", "database.user=shop")) {
 			startZooKeeper();
 			assertThat(state(early)).isEqualTo("275 development");
-			assertThat(this.operator.shown("database.url")).isEqualTo(MISSED);
-			for (String key : List.of("price.cents", "database.user", "nobody.reads")) {
-				assertThat(this.operator.shown(key)).doesNotContain(Note.MISSED_AT_START);
-			}
+			assertThat(missed()).containsExactly("database.url");
 		}
 	}
 
@@ -124,7 +121,7 @@ class ConfigSnapshotTests {
 		try (ConfigurableApplicationContext early = start(OPTIONAL, this.withFile)) {
 			startZooKeeper();
 			assertThat(state(early)).isEqualTo("275 production");
-			assertThat(this.operator.shown("database.url")).isEqualTo(MISSED);
+			assertThat(missed()).containsExactly("database.url");
 		}
 	}
 
@@ -135,8 +132,18 @@ class ConfigSnapshotTests {
 				"spring.cloud.zookeeper.config.watcher.enabled=false")) {
 			startZooKeeper();
 			assertThat(state(early)).isEqualTo("0 null");
-			assertThat(this.operator.shown("price.cents")).isEqualTo(MISSED);
+			assertThat(missed()).containsExactlyInAnyOrder("price.cents", "database.url");
+			// A starting instance must still see that this one has checked nothing.
+			assertThat(this.operator.shown("price.cents")).endsWith(Verdict.NOT_REFRESHED.reason());
 		}
+	}
+
+	@Test
+	void aStartFromTheFileFailsIfItLacksAVariableOfAStep() throws Exception {
+		this.operator.write("price.cents=${CENTS}", "database.url=next");
+		start(REQUIRED, this.withFile, "CENTS=1").close();
+		stopZooKeeper();
+		assertThatThrownBy(() -> start(REQUIRED, this.withFile).close()).hasStackTraceContaining("CENTS");
 	}
 
 	@Test
@@ -222,6 +229,15 @@ class ConfigSnapshotTests {
 		this.ensemble.start(1, false);
 		this.isStopped = false;
 		AWAIT.until(() -> this.operator.revision() > 0);
+	}
+
+	private List<String> missed() throws Exception {
+		return this.operator.report()
+			.path("notes")
+			.valueStream()
+			.filter((note) -> note.path("reason").asString().equals(Note.MISSED_AT_START))
+			.map((note) -> note.path("property").asString())
+			.toList();
 	}
 
 	private static String state(ConfigurableApplicationContext context) {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -58,8 +59,8 @@ public final class GatewayRefreshes {
 	/** The changes of the WebFlux gateway's routes since its last successful refresh. */
 	private final Map<ValueAddress, PropertyChange> pending = new LinkedHashMap<>();
 
-	/** The initial text of each weight of the WebMVC gateway that now differs from it. */
-	private final Map<ValueAddress, @Nullable String> initialWeights = new HashMap<>();
+	/** The changes of the WebMVC gateway's weights since its start. */
+	private final Map<ValueAddress, PropertyChange> weightChanges = new HashMap<>();
 
 	private volatile Map<ValueAddress, Verdict> webFluxVerdicts = Map.of();
 
@@ -79,7 +80,7 @@ public final class GatewayRefreshes {
 				continue;
 			}
 			if (this.nextResult != null) {
-				this.pending.put(change.key(), sinceLastRefresh(change));
+				this.pending.put(change.key(), since(this.pending, change));
 				this.nextResult = new CountDownLatch(1);
 			}
 			else if (this.beans.containsBean(GatewayRoutes.WEBMVC_BEAN)) {
@@ -88,21 +89,38 @@ public final class GatewayRefreshes {
 		}
 	}
 
-	private PropertyChange sinceLastRefresh(PropertyChange change) {
-		String before = this.pending.getOrDefault(change.key(), change).before();
+	private static PropertyChange since(Map<ValueAddress, PropertyChange> earlier, PropertyChange change) {
+		String before = earlier.getOrDefault(change.key(), change).before();
 		return new PropertyChange(change.key(), before, change.after(), change.zxid(), change.names(),
 				change.literal());
 	}
 
 	private void recordWebMvcWeight(PropertyChange change) {
-		ValueAddress key = change.key();
-		if (this.initialWeights.containsKey(key)) {
-			this.initialWeights.remove(key, change.after());
+		PropertyChange sinceStart = since(this.weightChanges, change);
+		if (isWeight(change.key(), sinceStart.before()) || isWeight(change.key(), sinceStart.after())) {
+			this.weightChanges.put(change.key(), sinceStart);
 		}
-		else if (Stream.of(change.before(), change.after())
-			.anyMatch((text) -> WEIGHT.matcher(key.property() + "=" + text).matches())) {
-			this.initialWeights.put(key, change.before());
+		else {
+			this.weightChanges.remove(change.key());
 		}
+	}
+
+	private static boolean isWeight(ValueAddress key, @Nullable String text) {
+		return WEIGHT.matcher(key.property() + "=" + text).matches() && text != null;
+	}
+
+	/** A new route moves the weights of the later routes to other keys. */
+	private boolean haveWeightsChanged() {
+		return !weights(PropertyChange::before).equals(weights(PropertyChange::after));
+	}
+
+	private List<String> weights(Function<PropertyChange, @Nullable String> text) {
+		return this.weightChanges.values()
+			.stream()
+			.filter((change) -> isWeight(change.key(), text.apply(change)))
+			.map((change) -> String.valueOf(text.apply(change)))
+			.sorted()
+			.toList();
 	}
 
 	/**
@@ -172,7 +190,8 @@ public final class GatewayRefreshes {
 	 * reason.
 	 */
 	synchronized Optional<Verdict> verdict(ValueAddress key) {
-		if (this.initialWeights.containsKey(key)) {
+		PropertyChange weight = this.weightChanges.get(key);
+		if (weight != null && !Objects.equals(weight.before(), weight.after()) && haveWeightsChanged()) {
 			return Optional.of(WEBMVC_WEIGHT);
 		}
 		return Optional.ofNullable(this.webFluxVerdicts.get(key));
@@ -183,7 +202,7 @@ public final class GatewayRefreshes {
 	 */
 	synchronized Stream<ValueAddress> valuesNotInUse() {
 		List<ValueAddress> keys = new ArrayList<>(this.webFluxVerdicts.keySet());
-		keys.addAll(this.initialWeights.keySet());
+		keys.addAll(this.weightChanges.keySet());
 		return keys.stream();
 	}
 

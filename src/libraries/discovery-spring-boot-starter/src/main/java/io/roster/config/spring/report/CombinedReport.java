@@ -1,10 +1,12 @@
 package io.roster.config.spring.report;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.beans.Verdict;
@@ -48,13 +50,16 @@ record CombinedReport(String application, List<ContextReport> parts) {
 			.filter((each) -> each.getValue().kind() != Kind.USED)
 			.sorted(Comparator.comparing((each) -> each.getValue().kind()))
 			.toList();
-		boolean truncated = refusals.size() > MAX_ENTRIES || unused.size() > MAX_ENTRIES;
+		List<Note> missed = missedNotes();
+		int maxNotes = MAX_ENTRIES - missed.size();
+		boolean truncated = refusals.size() > MAX_ENTRIES || unused.size() > maxNotes;
 		int newestCount = truncated ? MAX_ENTRIES / 2 : 0;
 		List<Note> notes = Stream.concat(verdicts.entrySet().stream().limit(newestCount), unused.stream())
 			.distinct()
-			.limit(MAX_ENTRIES)
+			.limit(maxNotes)
 			.map((each) -> toNote(each.getKey(), each.getValue()))
-			.toList();
+			.collect(Collectors.toCollection(ArrayList::new));
+		notes.addAll(missed);
 		List<Refused> refused = refusals.values().stream().limit(MAX_ENTRIES).map(CombinedReport::toRefused).toList();
 		List<String> imports = this.parts.stream().flatMap((part) -> part.imports().stream()).distinct().toList();
 		List<HiddenList> hidden = this.parts.stream()
@@ -63,6 +68,16 @@ record CombinedReport(String application, List<ContextReport> parts) {
 			.toList();
 		return new ReportOnConfig(this.application, instance(), revision(), imports, refused, notes, hidden, !truncated)
 			.toJson();
+	}
+
+	/** These are further notes, because other instances rely on the ordinary reasons. */
+	private List<Note> missedNotes() {
+		return this.parts.stream()
+			.flatMap((part) -> part.missed().entrySet().stream())
+			.map((each) -> toNote(each.getKey(), new Verdict(each.getValue(), Note.MISSED_AT_START)))
+			.distinct()
+			.limit(MAX_ENTRIES / 4)
+			.toList();
 	}
 
 	/**

@@ -1,7 +1,9 @@
 package io.roster.config.spring.report;
 
-import java.util.HashSet;
+import java.math.BigDecimal;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -12,7 +14,6 @@ import io.roster.config.spring.values.PropertyChange;
 import io.roster.config.spring.values.StoredValues;
 import io.roster.config.spring.values.ValueAddress;
 import io.roster.discovery.report.ReportOnConfig.Kind;
-import io.roster.discovery.report.ReportOnConfig.Note;
 
 import org.springframework.boot.context.properties.source.ConfigurationProperty;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
@@ -24,7 +25,7 @@ import org.springframework.boot.context.properties.source.ConfigurationPropertyS
  */
 public final class MissedValues {
 
-	private final Set<ValueAddress> keys = new HashSet<>();
+	private final Set<PropertyChange> changes = new LinkedHashSet<>();
 
 	/**
 	 * Records how the first values from ZooKeeper differ from those of the start. Must be
@@ -34,7 +35,7 @@ public final class MissedValues {
 		Map<ValueAddress, String> stored = config.decryptAll(first.versions());
 		for (PropertyChange change : config.computeChanges(config.values().used(), stored, first.versions())) {
 			if (!isAlreadyEffective(config, change)) {
-				this.keys.add(change.key());
+				this.changes.add(change);
 			}
 		}
 	}
@@ -45,38 +46,53 @@ public final class MissedValues {
 			if (!(source.getUnderlyingSource() instanceof PropertyLookups)) {
 				ConfigurationProperty found = source.getConfigurationProperty(change.key().name());
 				if (found != null) {
-					return found.getValue().toString().equals(change.after());
+					return change.after() != null && isSame(found.getValue(), change.after());
 				}
 			}
 		}
 		return false;
 	}
 
+	/** YAML turns {@code 2.50} into the number 2.5. */
+	private static boolean isSame(Object own, String stored) {
+		try {
+			if (own instanceof Number) {
+				return new BigDecimal(own.toString()).compareTo(new BigDecimal(stored)) == 0;
+			}
+			return own.toString().equals(stored);
+		}
+		catch (NumberFormatException ex) {
+			return false;
+		}
+	}
+
 	/**
-	 * Returns the report with the reason {@link Note#MISSED_AT_START} for each missed
-	 * value that the context reads, and is not known to use.
+	 * Returns the missed values that the context reads, and is not known to use. Forgets
+	 * those that it uses, because their next change is an ordinary push.
 	 */
-	ContextReport mark(ContextReport report) {
-		Map<ValueAddress, Verdict> verdicts = new LinkedHashMap<>(report.verdicts());
-		Map<ValueAddress, Boolean> untaken = new LinkedHashMap<>(report.untaken());
-		for (ValueAddress key : Set.copyOf(this.keys)) {
-			if (untaken.remove(key, true)) {
-				verdicts.put(key, Verdict.NOT_REFRESHED);
+	Map<ValueAddress, Kind> findUntaken(ContextReport report) {
+		Map<ValueAddress, Kind> untaken = new LinkedHashMap<>();
+		for (PropertyChange change : List.copyOf(this.changes)) {
+			ValueAddress key = change.key();
+			Verdict verdict = report.verdicts().get(key);
+			if (report.untaken().getOrDefault(key, false)) {
+				untaken.put(key, Kind.RESTART);
 			}
-			Verdict verdict = verdicts.get(key);
-			if (verdict == null || report.refusals().containsKey(key)) {
-				continue;
+			else if (report.refusals().containsKey(key)) {
+				// With the last good value, the context is like any other that refuses
+				// it.
+				if (change.before() != null) {
+					this.changes.remove(change);
+				}
 			}
-			if (verdict.kind() == Kind.RESTART || verdict.kind() == Kind.UNKNOWN) {
-				verdicts.put(key, new Verdict(verdict.kind(), Note.MISSED_AT_START));
+			else if (verdict != null && (verdict.kind() == Kind.RESTART || verdict.kind() == Kind.UNKNOWN)) {
+				untaken.put(key, verdict.kind());
 			}
 			else {
-				// From now on, a change of the value is an ordinary push.
-				this.keys.remove(key);
+				this.changes.remove(change);
 			}
 		}
-		return new ContextReport(report.instance(), report.imports(), report.read(), report.refreshes(),
-				report.refusals(), verdicts, untaken, report.hiddenLists());
+		return untaken;
 	}
 
 }

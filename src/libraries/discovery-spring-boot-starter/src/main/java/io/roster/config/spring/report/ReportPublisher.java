@@ -52,7 +52,8 @@ public final class ReportPublisher {
 	 * @param session the {@linkplain #session() session} in which the values were read
 	 */
 	public void publish(UsageReport usage, MissedValues missed, long session) {
-		outermost().update(this.owner, missed.mark(usage.evaluate()), session);
+		ContextReport part = usage.evaluate();
+		outermost().update(this.owner, part.withMissed(missed.findUntaken(part)), session);
 	}
 
 	/**

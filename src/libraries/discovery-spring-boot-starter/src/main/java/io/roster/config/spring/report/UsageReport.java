@@ -65,7 +65,7 @@ public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest
 			}
 		}
 		return new ContextReport(describeInstance(this.config.environment()), this.config.values().contexts(),
-				this.latest, this.refreshes, refusals, verdicts, untaken, hiddenLists());
+				this.latest, this.refreshes, refusals, verdicts, untaken, hiddenLists(), Map.of());
 	}
 
 	private List<PropertyChange> changesSinceLastUpdate() {

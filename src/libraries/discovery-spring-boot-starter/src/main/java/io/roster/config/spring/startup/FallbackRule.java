@@ -17,6 +17,7 @@ import io.roster.config.spring.trial.Reasons;
 import io.roster.config.spring.values.Placeholders;
 import io.roster.config.spring.values.PropertyChange;
 import io.roster.config.spring.values.PropertyReader;
+import io.roster.config.spring.values.StoredValues.StoredValue;
 import io.roster.config.spring.values.ValueAddress;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.report.ReportOnConfig;
@@ -60,7 +61,13 @@ public final class FallbackRule {
 	public FallbackRule(ConfigState config, PeerReports peers) {
 		this.config = config;
 		this.peers = peers;
-		this.startRevision = config.stored().revision();
+		// Values from a snapshot file have their transactions, but no revision.
+		this.startRevision = config.stored()
+			.values()
+			.values()
+			.stream()
+			.mapToLong(StoredValue::zxid)
+			.reduce(config.stored().revision(), Math::max);
 		this.fallback = Binder.get(config.environment())
 			.bind("roster.config.fallback", Fallback.class)
 			.orElse(Fallback.SAFE);

@@ -120,7 +120,10 @@ public final class ConfigState {
 		this.values.used().forEach((key, text) -> {
 			StoredValue value = read.values().get(key);
 			if (value == null || !value.text().equals(text)) {
-				value = new StoredValue(this.encryptedByDecrypted.getOrDefault(text, text), 0, Instant.EPOCH);
+				String storedForm = this.encryptedByDecrypted.getOrDefault(text, text);
+				if (value == null || !value.text().equals(storedForm)) {
+					value = new StoredValue(storedForm, 0, Instant.EPOCH);
+				}
 			}
 			used.put(key, value);
 		});
