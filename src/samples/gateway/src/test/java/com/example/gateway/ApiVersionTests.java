@@ -89,16 +89,17 @@ class ApiVersionTests {
 	}
 
 	@Test
-	void aReserveIgnoresTheVersion(@Autowired CuratorFramework zookeeper) throws Exception {
+	void aReserveGetsOnlyRequestsForItsVersion(@Autowired CuratorFramework zookeeper) throws Exception {
 		// In production, registry-server writes this znode.
 		String path = "/roster/reserve/bikes/west";
 		String reserve = """
-				{"west-1": {"address": "127.0.0.1", "port": %d, "metadata": {"API_VERSION": "1"}}}
-				""".formatted(startServer("reserve 1"));
+				{"west-1": {"address": "127.0.0.1", "port": %d, "metadata": {"API_VERSION": "3"}}}
+				""".formatted(startServer("reserve 3"));
 		zookeeper.create().creatingParentsIfNeeded().forPath(path, reserve.getBytes(StandardCharsets.UTF_8));
 		try {
-			await().atMost(PATIENCE).untilAsserted(() -> assertThat(get("X-API-Version", "3")).isEqualTo("reserve 1"));
+			await().atMost(PATIENCE).untilAsserted(() -> assertThat(get("X-API-Version", "3")).isEqualTo("reserve 3"));
 			assertThat(get("X-API-Version", "2")).isEqualTo("bikes 2");
+			assertThat(get("X-API-Version", "4")).isEqualTo(NO_INSTANCE);
 		}
 		finally {
 			zookeeper.delete().forPath(path);

@@ -12,6 +12,7 @@ import io.roster.discovery.lane.Baggage;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.spring.ReserveLookup;
 import io.roster.discovery.spring.ServiceLookup;
+import io.roster.discovery.spring.loadbalancer.instances.ApiVersionFilter;
 import io.roster.discovery.spring.loadbalancer.instances.DirectoryInstanceListSupplier;
 import io.roster.discovery.spring.support.Warnings;
 import org.jspecify.annotations.Nullable;
@@ -45,12 +46,15 @@ import org.springframework.util.function.SingletonSupplier;
  * in the request's lane, then the service's regular (home) instances, and then its
  * reserve in other data centres. The home instances come from a
  * {@link DirectoryInstanceListSupplier}, unless the application defines another supplier.
+ * If that supplier filters by API version, the reserve is filtered too, but not the lane.
  */
 final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalancer {
 
 	private static final Logger logger = LoggerFactory.getLogger(LeastRequestsLoadBalancer.class);
 
 	private final SingletonSupplier<ServiceInstanceListSupplier> instances;
+
+	private final SingletonSupplier<Optional<ApiVersionFilter>> versions;
 
 	private final ServiceBalancers balancers;
 
@@ -79,6 +83,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 			String service, ServiceLookup lookup, ReserveLookup reserves, boolean lanesEnabled,
 			ApplicationContext serviceContext) {
 		this.instances = SingletonSupplier.of(() -> instances.getIfAvailable(NoopServiceInstanceListSupplier::new));
+		this.versions = SingletonSupplier.of(() -> ApiVersionFilter.find(this.instances.obtain(), serviceContext));
 		this.balancers = balancers;
 		this.service = service;
 		this.lookup = lookup;
@@ -113,7 +118,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 				if (all == null) {
 					return chooseWhenSupplied(request, attempts, lane);
 				}
-				return choose(new Search(attempts, lane, findHomeInstances(all), all));
+				return choose(new Search(request, attempts, lane, findHomeInstances(all), all));
 			});
 		}
 		return chooseWhenSupplied(request, attempts, lane);
@@ -123,14 +128,31 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 			List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
 		ServiceInstanceListSupplier unfiltered = withoutPreferences(supplier);
-		return supplier.get(request).next().flatMap((preferred) -> {
+		return supplied(supplier, request).flatMap((preferred) -> {
 			if (unfiltered == supplier) {
-				return choose(new Search(attempts, lane, findHomeInstances(preferred), preferred));
+				return choose(new Search(request, attempts, lane, findHomeInstances(preferred), preferred));
 			}
-			return unfiltered.get(request)
-				.next()
-				.flatMap((all) -> choose(new Search(attempts, lane, findHomeInstances(all), preferred)));
+			return supplied(unfiltered, request)
+				.flatMap((all) -> choose(new Search(request, attempts, lane, findHomeInstances(all), preferred)));
 		});
+	}
+
+	private Mono<List<ServiceInstance>> supplied(ServiceInstanceListSupplier supplier, Request<?> request) {
+		Mono<List<ServiceInstance>> supplied = supplier.get(request).next();
+		Optional<ApiVersionFilter> filter = this.versions.obtain();
+		if (filter.isEmpty()) {
+			return supplied;
+		}
+		return supplied.onErrorResume((failure) -> filter.get().filterWithoutCopies(request, failure));
+	}
+
+	private Mono<List<ServiceInstance>> reserve(Search search) {
+		List<ServiceInstance> reserve = this.reserves.instances(this.service);
+		Optional<ApiVersionFilter> filter = this.versions.obtain();
+		if (filter.isEmpty()) {
+			return Mono.just(reserve);
+		}
+		return filter.get().filterReserve(search.request(), reserve);
 	}
 
 	private Mono<Response<ServiceInstance>> choose(Search search) {
@@ -141,14 +163,15 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private Mono<Response<ServiceInstance>> choose(Search search, Iterator<Place> places) {
 		if (!places.hasNext()) {
-			return Mono.just(chooseAsLastResort(search));
+			return reserve(search).map((reserve) -> chooseAsLastResort(search, reserve));
 		}
 		Place place = places.next();
 		return switch (place) {
 			case LANE -> chooseOrContinue(search, search.lane(), place, places);
 			case HOME -> chooseOrContinue(search, search.home().atHome(), place, places);
 			case RESERVE -> this.reserves.read(this.service)
-				.then(Mono.defer(() -> chooseOrContinue(search, this.reserves.instances(this.service), place, places)));
+				.then(Mono.defer(() -> reserve(search)))
+				.flatMap((reserve) -> chooseOrContinue(search, reserve, place, places));
 		};
 	}
 
@@ -215,10 +238,10 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/** A request that may fail is better than one that certainly fails. */
-	private Response<ServiceInstance> chooseAsLastResort(Search search) {
+	private Response<ServiceInstance> chooseAsLastResort(Search search, List<ServiceInstance> reserve) {
 		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, search.home().atHome(), null);
 		if (chosen.isEmpty()) {
-			chosen = chooseAmong(search, this.reserves.instances(this.service), null);
+			chosen = chooseAmong(search, reserve, null);
 		}
 		if (chosen.isEmpty()) {
 			chosen = chooseAmong(search, search.home().all(), null);
@@ -247,9 +270,9 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	}
 
 	/**
-	 * The retry state of a request, and the instances from which one attempt can choose.
+	 * A request, its retry state, and the instances from which one attempt can choose.
 	 */
-	private record Search(Attempts attempts, List<ServiceInstance> lane, HomeInstances home,
+	private record Search(Request<?> request, Attempts attempts, List<ServiceInstance> lane, HomeInstances home,
 			List<ServiceInstance> preferred) {
 	}
 
