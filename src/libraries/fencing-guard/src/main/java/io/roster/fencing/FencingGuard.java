@@ -352,7 +352,8 @@ public final class FencingGuard {
 
 	/**
 	 * Returns only if the transaction can continue. Where a duplicate key may end the
-	 * transaction, only the savepoint proves that it has not.
+	 * transaction, the guard needs a savepoint, and asks whether a transaction is open.
+	 * SQL Server's driver also returns to a savepoint without one.
 	 */
 	private static void undoInsert(Connection connection, Dialect dialect, Optional<Savepoint> before,
 			SQLException failure) throws SQLException {
@@ -365,8 +366,20 @@ public final class FencingGuard {
 				throw endOfTransaction(dialect, failure);
 			}
 		}
-		else if (dialect.mayRollBackOnDuplicateKey()) {
+		if (dialect.mayRollBackOnDuplicateKey() && (before.isEmpty() || !hasOpenTransaction(connection, failure))) {
 			throw endOfTransaction(dialect, failure);
+		}
+	}
+
+	/** A query without a table begins no transaction in SQL Server. */
+	private static boolean hasOpenTransaction(Connection connection, SQLException failure) {
+		try (PreparedStatement query = connection.prepareStatement("select @@trancount");
+				ResultSet count = query.executeQuery()) {
+			return count.next() && count.getInt(1) > 0;
+		}
+		catch (SQLException ex) {
+			failure.addSuppressed(ex);
+			return false;
 		}
 	}
 

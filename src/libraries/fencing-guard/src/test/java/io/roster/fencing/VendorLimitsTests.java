@@ -35,6 +35,10 @@ class VendorLimitsTests {
 
 	private boolean abortsAtInsert;
 
+	private boolean losesRaceAtInsert;
+
+	private boolean hasTransaction = true;
+
 	@Test
 	void oracleGetsAQuotedColumnAndRefusesRemovals() throws SQLException {
 		try (Connection connection = connectAs("Oracle"); Statement statement = connection.createStatement()) {
@@ -71,6 +75,17 @@ class VendorLimitsTests {
 		}
 	}
 
+	@Test
+	void aCheckContinuesAfterADuplicateKeyThatHasLeftTheTransactionOpen() throws SQLException {
+		try (Connection connection = connectAs("Microsoft SQL Server");
+				Statement statement = connection.createStatement()) {
+			statement.execute(FencingGuard.ddl());
+			this.losesRaceAtInsert = true;
+			this.guard.check(connection, "bike", 9);
+			assertThat(this.guard.lastToken(connection, "bike")).hasValue(9);
+		}
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "ORACLE, 72000, 8177, 40001", "ORACLE, 61000, 60, 40001", "SQL_SERVER, S0005, 3960, 40001",
 			"ORACLE, 42000, 942, 42000", "STANDARD, 72000, 8177, 72000" })
@@ -92,6 +107,8 @@ class VendorLimitsTests {
 				return switch (method.getName()) {
 					case "getMetaData" -> proxy(DatabaseMetaData.class, (metadata, question, none) -> product);
 					case "releaseSavepoint" -> throw new SQLFeatureNotSupportedException("releaseSavepoint");
+					// SQL Server's driver does nothing if no transaction is open.
+					case "rollback" -> this.hasTransaction ? method.invoke(real, arguments) : null;
 					case "prepareStatement" -> prepare(real, (String) arguments[0]);
 					default -> method.invoke(real, arguments);
 				};
@@ -106,7 +123,17 @@ class VendorLimitsTests {
 		this.statements.add(sql);
 		if (this.abortsAtInsert && sql.startsWith("insert")) {
 			real.rollback();
+			this.hasTransaction = false;
 			throw new SQLException("duplicate key", "23000", 2627);
+		}
+		if (this.losesRaceAtInsert && sql.startsWith("insert")) {
+			try (Connection other = DriverManager.getConnection(this.url); Statement rival = other.createStatement()) {
+				rival.execute("insert into roster_fencing_token (resource, last_token) values ('bike', 8)");
+			}
+			throw new SQLException("duplicate key", "23000", 2627);
+		}
+		if (sql.equals("select @@trancount")) {
+			return real.prepareStatement(this.hasTransaction ? "select 1" : "select 0");
 		}
 		return real.prepareStatement(sql.replaceAll(" with \\(.*?\\)", ""));
 	}
