@@ -140,6 +140,16 @@ class OwnTasksTests {
 	}
 
 	@Test
+	void theWarningGivesTheRealNameOfTheTasksLock(CapturedOutput output) throws InterruptedException {
+		Outbox outbox = start("Billing Service", OWN).getBean(Outbox.class);
+
+		assertThat(output.getAll()).contains("use 'Billing+Service:${job}'");
+		try (HeldLock unused = this.locks.acquire("Billing+Service:" + this.lock)) {
+			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(outbox::relay);
+		}
+	}
+
+	@Test
 	void theSettingNeedsTheNameOfTheApplication() {
 		assertThatException().isThrownBy(() -> start("", OWN)).withMessageContaining("Set spring.application.name");
 	}

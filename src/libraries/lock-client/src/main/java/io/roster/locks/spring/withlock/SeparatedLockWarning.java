@@ -2,6 +2,7 @@ package io.roster.locks.spring.withlock;
 
 import java.util.List;
 
+import io.roster.locks.client.TaskScope;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,6 +23,11 @@ final class SeparatedLockWarning {
 		if (!environment.getProperty("roster.locks.client.own-tasks", Boolean.class, false)) {
 			return;
 		}
+		String application = environment.getProperty("spring.application.name", "");
+		if (application.isBlank()) {
+			return;
+		}
+		TaskScope scope = TaskScope.ownedBy(application);
 		List<String> taskLocks = methods.stream()
 			.filter(LockedMethod::isScheduled)
 			.flatMap((task) -> task.declaredNames().stream())
@@ -31,15 +37,15 @@ final class SeparatedLockWarning {
 			.flatMap((method) -> method.declaredNames()
 				.stream()
 				.filter(taskLocks::contains)
-				.map((name) -> describe(method, name)))
+				.map((name) -> describe(method, name, scope.lockName(name))))
 			.distinct()
 			.forEach(log::warn);
 	}
 
-	private static String describe(LockedMethod method, String name) {
+	private static String describe(LockedMethod method, String name, String nameOfTask) {
 		return ("%s does not exclude the scheduled task with the lock '%s', because roster.locks.client.own-tasks "
-				+ "renames the locks of tasks. To take the lock of the task, use '${spring.application.name}:%s'")
-			.formatted(method, name, name);
+				+ "renames the locks of tasks. To take the lock of the task, use '%s'")
+			.formatted(method, name, nameOfTask);
 	}
 
 }
