@@ -78,6 +78,8 @@ class FailedRequestTests {
 			| before the answer                 |            | jdk, simple, apache   | get     | 3 answer | The library sends the request twice.         |
 			| before the answer                 | web client | apache                | put     | 2 answer |                                              |
 			| before the answer                 |            | apache                | put     | 3 answer | The library sends the request twice.         |
+			| to a healthy address              | feign, feign with its retries | simple | put, post | 1 error | The library does not follow after a body. |
+			| to a healthy address              | web client | apache                | put     | 1 error  | The library does not send the body again.    |
 			| refused, after a filter, connect timeout | webmvc gateway | jetty             | put, post | 0 error | Jetty reads the body before it connects.    |
 			""";
 

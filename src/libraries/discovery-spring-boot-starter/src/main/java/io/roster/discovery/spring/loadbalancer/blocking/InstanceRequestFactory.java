@@ -9,6 +9,7 @@ import io.roster.discovery.spring.loadbalancer.Attempt;
 import io.roster.discovery.spring.loadbalancer.CurrentAttempt;
 import io.roster.discovery.spring.loadbalancer.redirect.ClientPair;
 import io.roster.discovery.spring.loadbalancer.redirect.Redirect;
+import io.roster.discovery.spring.loadbalancer.redirect.RedirectRules;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
@@ -23,6 +24,7 @@ import org.springframework.http.client.ClientHttpRequestFactory;
 import org.springframework.http.client.ClientHttpResponse;
 import org.springframework.http.client.JdkClientHttpRequestFactory;
 import org.springframework.http.client.JettyClientHttpRequestFactory;
+import org.springframework.http.client.ReactorClientHttpRequestFactory;
 import org.springframework.http.client.SimpleClientHttpRequestFactory;
 
 /**
@@ -62,6 +64,19 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 		return new InstanceRequest(attempt, uri, method);
 	}
 
+	private RedirectRules redirectRules() {
+		if (this.originalClient instanceof SimpleClientHttpRequestFactory) {
+			return RedirectRules.URL_CONNECTION;
+		}
+		if (this.originalClient instanceof JettyClientHttpRequestFactory) {
+			return RedirectRules.JETTY;
+		}
+		if (this.originalClient instanceof ReactorClientHttpRequestFactory) {
+			return RedirectRules.REACTOR_NETTY;
+		}
+		return RedirectRules.STANDARD;
+	}
+
 	/** Imitates the redirect rules of the original client. */
 	private boolean shouldFollow(Redirect redirect, URI from, HttpMethod method, boolean hasBody) {
 		if (this.originalClient instanceof JettyClientHttpRequestFactory && redirect.sameBody() && hasBody) {
@@ -71,7 +86,7 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 			return false;
 		}
 		if (this.originalClient instanceof SimpleClientHttpRequestFactory) {
-			return method.equals(HttpMethod.GET) && !redirect.leavesTls(from);
+			return method.equals(HttpMethod.GET);
 		}
 		boolean refusesDowngrade = redirect.leavesTls(from)
 				&& this.originalClient instanceof JdkClientHttpRequestFactory;
@@ -144,7 +159,7 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 			Body content = this.body;
 			for (int followed = 0; followed < Redirect.MAX_REDIRECTS; followed++) {
 				Redirect next = Redirect.of(last.method(), last.uri(), response.getStatusCode().value(),
-						response.getHeaders().getFirst(HttpHeaders.LOCATION), false);
+						response.getHeaders().getFirst(HttpHeaders.LOCATION), redirectRules(), false);
 				if (next == null || !shouldFollow(next, last.uri(), last.method(), content != null)) {
 					break;
 				}

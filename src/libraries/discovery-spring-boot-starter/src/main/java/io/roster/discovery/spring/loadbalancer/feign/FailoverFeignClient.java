@@ -1,6 +1,7 @@
 package io.roster.discovery.spring.loadbalancer.feign;
 
 import java.io.IOException;
+import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
@@ -25,6 +26,7 @@ import io.roster.discovery.spring.loadbalancer.Attempt;
 import io.roster.discovery.spring.loadbalancer.CurrentAttempt;
 import io.roster.discovery.spring.loadbalancer.Failover;
 import io.roster.discovery.spring.loadbalancer.redirect.Redirect;
+import io.roster.discovery.spring.loadbalancer.redirect.RedirectRules;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
@@ -171,11 +173,17 @@ public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			.findFirst()
 			.orElse(null);
 		boolean keepsHeaders = client.getClass().getName().equals(HEADER_PRESERVING_CLIENT);
-		Redirect redirect = Redirect.of(method, uri, response.status(), location, !keepsHeaders);
+		RedirectRules rules = extendsDefaultClient(client) ? RedirectRules.URL_CONNECTION : RedirectRules.STANDARD;
+		Redirect redirect = Redirect.of(method, uri, response.status(), location, rules, !keepsHeaders);
 		if (redirect == null || !options.isFollowRedirects() || redirect.leavesTls(uri)) {
 			return response;
 		}
 		response.close();
+		if (rules == RedirectRules.URL_CONNECTION && request.length() > 0 && !buffersBodies(client)) {
+			// HttpURLConnection throws this exception in place of following the redirect.
+			throw new HttpRetryException("Cannot follow the redirect " + response.status() + " after a streamed body",
+					response.status(), location);
+		}
 		HttpHeaders headers = new HttpHeaders();
 		request.headers().forEach((name, values) -> headers.addAll(name, List.copyOf(values)));
 		redirect.removeInapplicableHeaders(headers);
@@ -185,6 +193,23 @@ public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		Request redirectRequest = Request.create(Request.HttpMethod.valueOf(redirect.method().name()),
 				redirect.uri().toString(), redirectHeaders, body, request.charset(), request.requestTemplate());
 		return client.execute(redirectRequest, options).toBuilder().request(request).build();
+	}
+
+	private static boolean extendsDefaultClient(Client client) {
+		for (Class<?> type = client.getClass(); type != null; type = type.getSuperclass()) {
+			if (DEFAULT_CLIENTS.contains(type.getName())) {
+				return true;
+			}
+		}
+		return false;
+	}
+
+	// Feign has no getter, and a native image may hide the field. Its default is to
+	// stream.
+	private static boolean buffersBodies(Client defaultClient) {
+		DirectFieldAccessor fields = new DirectFieldAccessor(defaultClient);
+		return fields.isReadableProperty("disableRequestBuffering")
+				&& Boolean.FALSE.equals(fields.getPropertyValue("disableRequestBuffering"));
 	}
 
 	/**

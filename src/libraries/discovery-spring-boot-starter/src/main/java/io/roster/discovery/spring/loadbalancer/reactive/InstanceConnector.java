@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer.reactive;
 
+import java.net.HttpRetryException;
 import java.net.URI;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -7,6 +8,7 @@ import java.util.function.Function;
 import io.roster.discovery.spring.loadbalancer.Attempt;
 import io.roster.discovery.spring.loadbalancer.redirect.ClientPair;
 import io.roster.discovery.spring.loadbalancer.redirect.Redirect;
+import io.roster.discovery.spring.loadbalancer.redirect.RedirectRules;
 import org.jspecify.annotations.Nullable;
 import org.reactivestreams.Publisher;
 import reactor.core.publisher.Mono;
@@ -25,6 +27,7 @@ import org.springframework.http.client.reactive.ClientHttpResponse;
 import org.springframework.http.client.reactive.HttpComponentsClientHttpConnector;
 import org.springframework.http.client.reactive.JdkClientHttpConnector;
 import org.springframework.http.client.reactive.JettyClientHttpConnector;
+import org.springframework.http.client.reactive.ReactorClientHttpConnector;
 
 /**
  * The {@code WebClient} counterpart of {@code InstanceRequestFactory}. Sends a
@@ -89,7 +92,7 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 	private Mono<ClientHttpResponse> followRedirects(ClientHttpResponse response, HttpMethod method, URI uri,
 			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int remainingRedirects) {
 		Redirect redirect = Redirect.of(method, uri, response.getStatusCode().value(),
-				response.getHeaders().getFirst(HttpHeaders.LOCATION), isApache());
+				response.getHeaders().getFirst(HttpHeaders.LOCATION), redirectRules(), isApache());
 		if (redirect == null || remainingRedirects == 0 || !shouldFollow(redirect, uri, headers)) {
 			return Mono.just(response);
 		}
@@ -101,7 +104,9 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 					sent.getCookies().clear();
 				}
 			};
-			return request.apply(new AdaptedRequest(sent, redirect.sameBody(), adaptHeaders));
+			ClientHttpRequest target = isApache() ? new RequestWithoutBody(sent, response.getStatusCode().value())
+					: sent;
+			return request.apply(new AdaptedRequest(target, redirect.sameBody(), adaptHeaders));
 		};
 		return response.getBody()
 			.doOnNext(DataBufferUtils.releaseConsumer())
@@ -114,6 +119,16 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 		return this.originalClient instanceof HttpComponentsClientHttpConnector;
 	}
 
+	private RedirectRules redirectRules() {
+		if (this.originalClient instanceof JettyClientHttpConnector) {
+			return RedirectRules.JETTY;
+		}
+		if (this.originalClient instanceof ReactorClientHttpConnector) {
+			return RedirectRules.REACTOR_NETTY;
+		}
+		return RedirectRules.STANDARD;
+	}
+
 	/** Imitates the redirect rules of the original client. */
 	private boolean shouldFollow(Redirect redirect, URI from, HttpHeaders headers) {
 		if (isApache() && redirect.exposesCredentials(headers)) {
@@ -124,6 +139,36 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 		}
 		boolean refusesDowngrade = redirect.leavesTls(from) && this.originalClient instanceof JdkClientHttpConnector;
 		return !refusesDowngrade;
+	}
+
+	/**
+	 * Request decorator that fails when a body is written. Apache's client fails if a
+	 * redirect asks for the body again.
+	 */
+	private static final class RequestWithoutBody extends ClientHttpRequestDecorator {
+
+		private final int status;
+
+		RequestWithoutBody(ClientHttpRequest request, int status) {
+			super(request);
+			this.status = status;
+		}
+
+		@Override
+		public Mono<Void> writeWith(Publisher<? extends DataBuffer> body) {
+			return reject();
+		}
+
+		@Override
+		public Mono<Void> writeAndFlushWith(Publisher<? extends Publisher<? extends DataBuffer>> body) {
+			return reject();
+		}
+
+		private Mono<Void> reject() {
+			return Mono.error(new HttpRetryException(
+					"Cannot follow the redirect " + this.status + " after a streamed body", this.status));
+		}
+
 	}
 
 	/**

@@ -47,33 +47,27 @@ public record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sam
 	 * @param uri the URI of the original request
 	 * @param status the status of the response
 	 * @param location the {@code Location} header of the response, if any
+	 * @param rules the rules of the client's library
 	 * @param dropsHeadersOnMethodChange whether the client drops all headers if the
 	 * method changes
 	 * @return the redirect, or {@code null} if the response is not a redirect with a
-	 * valid location
+	 * valid location, or the library does not follow it
 	 */
 	public static @Nullable Redirect of(HttpMethod method, URI uri, int status, @Nullable String location,
-			boolean dropsHeadersOnMethodChange) {
+			RedirectRules rules, boolean dropsHeadersOnMethodChange) {
 		if (location == null || !STATUSES.contains(status)) {
 			return null;
 		}
 		URI target = resolve(uri, location);
-		if (target == null) {
+		if (target == null || !rules.follows(status, uri, target)) {
 			return null;
 		}
 		boolean sameServer = isSameServer(uri, target);
-		if (!continuesWithGet(method, status)) {
+		if (!rules.continuesWithGet(method, status)) {
 			return new Redirect(method, target, true, sameServer, false);
 		}
 		boolean methodChanges = !method.equals(HttpMethod.GET);
 		return new Redirect(HttpMethod.GET, target, false, sameServer, dropsHeadersOnMethodChange && methodChanges);
-	}
-
-	private static boolean continuesWithGet(HttpMethod method, int status) {
-		if (status == 303) {
-			return !method.equals(HttpMethod.HEAD);
-		}
-		return status < 303 && method.equals(HttpMethod.POST);
 	}
 
 	/** A missing port means the scheme's default port, which many servers omit. */
