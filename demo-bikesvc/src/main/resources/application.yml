@@ -37,6 +37,7 @@ spring:
       connection-timeout: 20000
   sql:
     init:
+      # Only for the demo's own database: this runs all scripts at each start. In a real one, use migrations.
       mode: always
       schema-locations: classpath:schema.sql, classpath:io/roster/fencing/schema.sql
   mvc:

@@ -3,7 +3,7 @@ spring:
     name: invoices
   sql:
     init:
-      mode: always
+      # Only for the embedded database. In a real database, create the tables by a migration.
       schema-locations: classpath:io/roster/fencing/schema.sql,classpath:schema.sql
 roster:
   locks:
