@@ -2,6 +2,7 @@ package com.example.rentals;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.SpringBootApplication;
+import org.springframework.boot.autoconfigure.web.client.RestClientBuilderConfigurer;
 import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.context.annotation.Bean;
 import org.springframework.web.client.RestClient;
@@ -13,10 +14,10 @@ public class RentalsApplication {
 		SpringApplication.run(RentalsApplication.class, args);
 	}
 
-	@Bean
+	@Bean(defaultCandidate = false)
 	@LoadBalanced
-	RestClient.Builder clients() {
-		return RestClient.builder();
+	RestClient.Builder clients(RestClientBuilderConfigurer boot) {
+		return boot.configure(RestClient.builder());
 	}
 
 }

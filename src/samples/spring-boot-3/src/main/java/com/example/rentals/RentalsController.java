@@ -3,6 +3,7 @@ package com.example.rentals;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 
+import org.springframework.cloud.client.loadbalancer.LoadBalanced;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RestController;
@@ -15,7 +16,7 @@ class RentalsController {
 
 	private final LockClient locks;
 
-	RentalsController(RestClient.Builder clients, LockClient locks) {
+	RentalsController(@LoadBalanced RestClient.Builder clients, LockClient locks) {
 		this.client = clients.build();
 		this.locks = locks;
 	}
