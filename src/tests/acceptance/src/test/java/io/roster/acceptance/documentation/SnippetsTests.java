@@ -39,6 +39,23 @@ class SnippetsTests {
 			.allSatisfy((snippet) -> assertThat(samples).as(snippet).anyMatch((sample) -> sample.contains(snippet)));
 	}
 
+	@Test
+	void theGuideShowsTheScriptOfTheFencingGuard() {
+		Path root = Repository.root();
+		String script = read(
+				root.resolve("src/libraries/fencing-guard/src/main/resources/io/roster/fencing/schema.sql"));
+		assertThat(withoutIndentation(read(root.resolve("src/docs/how-to/locks.md"))))
+			.contains(withoutIndentation(script.substring(script.indexOf("create table"))));
+	}
+
+	/** The setting would run the development scripts of a reader in a real database. */
+	@Test
+	void nothingToCopyInitializesEveryDatabase() throws IOException {
+		Pattern setting = Pattern.compile("(?m)^(spring\\.sql\\.init\\.)?mode(=|: )always");
+		List<String> texts = texts(Repository.root().resolve("src"), ".*src.(docs|samples).*\\.(md|yml|properties)");
+		assertThat(texts).isNotEmpty().noneMatch((text) -> setting.matcher(text).find());
+	}
+
 	/** The files of a folder, without what a build has left there. */
 	private static List<String> texts(Path folder, String name) throws IOException {
 		return SourceFiles.in(folder)
