@@ -86,7 +86,7 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 			return false;
 		}
 		if (this.originalClient instanceof SimpleClientHttpRequestFactory) {
-			return method.equals(HttpMethod.GET);
+			return method.equals(HttpMethod.GET) && !redirect.leavesTls(from);
 		}
 		boolean refusesDowngrade = redirect.leavesTls(from)
 				&& this.originalClient instanceof JdkClientHttpRequestFactory;

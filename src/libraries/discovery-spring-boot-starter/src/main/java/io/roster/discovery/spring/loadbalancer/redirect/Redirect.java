@@ -59,7 +59,7 @@ public record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sam
 			return null;
 		}
 		URI target = resolve(uri, location);
-		if (target == null || !rules.follows(status, uri, target)) {
+		if (target == null || !rules.follows(method, status, uri, target)) {
 			return null;
 		}
 		boolean sameServer = isSameServer(uri, target);

@@ -22,8 +22,11 @@ public enum RedirectRules {
 	/** Reactor Netty's client. */
 	REACTOR_NETTY;
 
-	boolean follows(int status, URI from, URI target) {
-		return this != URL_CONNECTION || (status != 308 && from.getScheme().equalsIgnoreCase(target.getScheme()));
+	/** Following a read loses no write, and released programs rely on it. */
+	boolean follows(HttpMethod method, int status, URI from, URI target) {
+		boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
+		return this != URL_CONNECTION || reads
+				|| (status != 308 && from.getScheme().equalsIgnoreCase(target.getScheme()));
 	}
 
 	boolean continuesWithGet(HttpMethod method, int status) {

@@ -68,6 +68,10 @@ class RedirectParityTests {
 			new Call("PUT", null), new Call("PUT", "booking"), new Call("PATCH", "booking"), new Call("DELETE", null),
 			new Call("DELETE", "booking"));
 
+	/** Roster follows these, unlike {@code HttpURLConnection}, as its releases did. */
+	private static final Map<String, List<String>> READS_AFTER_308 = Map.of("default", List.of("GET", "HEAD"),
+			"buffering", List.of("GET", "HEAD"), "simple", List.of("GET"));
+
 	private static final List<String> received = new CopyOnWriteArrayList<>();
 
 	private static LocalEnsemble ensemble;
@@ -136,7 +140,7 @@ class RedirectParityTests {
 			.initializeBean(new FeignBlockingLoadBalancerClient(plain, context.getBean(LoadBalancerClient.class),
 					context.getBean(LoadBalancerClientFactory.class), List.of()), library);
 		assertThat(balanced).isInstanceOf(FailoverFeignClient.class);
-		assertSameResults(CALLS, sender(plain), sender(balanced));
+		assertSameResults(library, CALLS, sender(plain), sender(balanced));
 	}
 
 	@ParameterizedTest
@@ -160,7 +164,7 @@ class RedirectParityTests {
 			.requestInterceptor(context.getBean(FailoverInterceptor.class))
 			.build();
 		try {
-			assertSameResults(calls(library), sender(plain), sender(balanced));
+			assertSameResults(library, calls(library), sender(plain), sender(balanced));
 		}
 		finally {
 			factory.destroy();
@@ -183,7 +187,7 @@ class RedirectParityTests {
 			.filter(context.getBean(FailoverExchangeFilter.class))
 			.build();
 		try {
-			assertSameResults(calls(library), sender(plain), sender(balanced));
+			assertSameResults(library, calls(library), sender(plain), sender(balanced));
 		}
 		finally {
 			connector.destroy();
@@ -195,9 +199,14 @@ class RedirectParityTests {
 		return CALLS.stream().filter((call) -> call.body() == null || !library.equals("jetty")).toList();
 	}
 
-	private static void assertSameResults(List<Call> calls, Sender plain, Sender balanced) {
+	private static void assertSameResults(String library, List<Call> calls, Sender plain, Sender balanced) {
 		List<String> expected = table(calls, plain, "127.0.0.1:" + server.getAddress().getPort());
 		assertThat(expected).contains("GET with the body null, 302: returns 200 after [GET /302, GET /login]");
+		for (String method : READS_AFTER_308.getOrDefault(library, List.of())) {
+			String row = method + " with the body null, 308: ";
+			String followed = row + "returns 200 after [%1$s /308, %1$s /login]".formatted(method);
+			expected.replaceAll((each) -> each.startsWith(row) ? followed : each);
+		}
 		assertThat(table(calls, balanced, SERVICE)).containsExactlyElementsOf(expected);
 	}
 
