@@ -147,7 +147,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
-	@DisabledOnOs(OS.WINDOWS)
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no POSIX permissions")
 	void theFileIsPrivateAndKeepsALastGoodValueEncrypted() throws Exception {
 		String encrypted = "{cipher}" + Encryptors.text("key", "deadbeef").encrypt("s3cret");
 		this.operator.write("database.url=" + encrypted);
