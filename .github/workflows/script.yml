@@ -40,7 +40,7 @@ jobs:
           java-version: |
             25
             17
-      # For ESLint, and for clients of Eureka and Consul in Node.js.
+      # For ESLint, the console's unit tests, and clients of Eureka and Consul in Node.js.
       - uses: actions/setup-node@v5
         with:
           node-version: 22
