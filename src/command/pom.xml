@@ -28,6 +28,7 @@
       <artifactId>picocli</artifactId>
       <version>4.7.7</version>
     </dependency>
+    <!-- Loads few classes, so the command starts quickly. -->
     <dependency>
       <groupId>com.grack</groupId>
       <artifactId>nanojson</artifactId>

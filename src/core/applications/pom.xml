@@ -18,9 +18,9 @@
   <properties>
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-cloud.version>2026.0.1</spring-cloud.version>
+    <!-- Users' applications keep 3.9, which Curator is built for: see src/libraries/bom. -->
     <zookeeper.version>3.10.0</zookeeper.version>
     <!-- 3.2.1 needs swagger-core 3. The swagger-parser of the tests replaces that with version 2, and the servers do not start. -->
-    <!-- 3.2.1 needs swagger-core 3, and swagger-parser replaces that with version 2. -->
     <springdoc.version>3.2.0</springdoc.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>

@@ -11,6 +11,11 @@ function rewrite(file) {
   return names[file] ?? file.replace(/^src\/docs\//, '')
 }
 
+/** Each Markdown file of the repository is a page, except in hidden folders such as .ci. */
+function isPage(file) {
+  return file.endsWith('.md') && !file.startsWith('.')
+}
+
 /** Headings get the same anchors as on git hosts. */
 function slugify(heading) {
   return heading.trim().toLowerCase().replace(/[^\p{L}\p{M}\p{N}_\- ]/gu, '').replaceAll(' ', '-')
@@ -50,8 +55,8 @@ function pages(markdown) {
           const [path, anchor] = token.attrGet('href').split('#')
           text = false
           if (path && !/^[a-z]+:/.test(path)) {
-            text = !path.endsWith('.md')
             const page = rewrite(relative(repository, join(folder, path)))
+            text = !isPage(page)
             token.attrs = text ? [] : [['href', `/${page}${anchor ? `#${anchor}` : ''}`]]
           }
         }
@@ -77,7 +82,7 @@ export default defineConfig({
   title: 'Roster',
   description: 'Service discovery and distributed locks for Spring Boot teams',
   srcDir: '../..',
-  srcExclude: ['.*/**', '**/target/**', '{registry-server,lock-service,demo-bikesvc,demo-consumer}/**', 'src/!(docs)/**'],
+  srcExclude: ['.*/**', '**/target/**'],
   rewrites: rewrite,
   outDir: 'target/site',
   cacheDir: 'target/cache',

@@ -60,7 +60,7 @@
       <artifactId>micrometer-core</artifactId>
       <optional>true</optional>
     </dependency>
-    <!-- @WithLock, for applications with transactions, with controllers, with fencing, with publishers, and with coroutines. -->
+    <!-- @WithLock, for applications with transactions, with controllers, and with fencing. -->
     <dependency>
       <groupId>org.springframework</groupId>
       <artifactId>spring-web</artifactId>
@@ -76,6 +76,7 @@
       <artifactId>spring-orm</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- @WithLock checks what Hibernate, Spring Data and MyBatis have loaded before the lock. -->
     <dependency>
       <groupId>org.hibernate.orm</groupId>
       <artifactId>hibernate-core</artifactId>
@@ -108,11 +109,13 @@
       <artifactId>roster-fencing-guard</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- Locked methods that return publishers. -->
     <dependency>
       <groupId>io.projectreactor</groupId>
       <artifactId>reactor-core</artifactId>
       <optional>true</optional>
     </dependency>
+    <!-- @WithLock observes the end of a cancelled coroutine. -->
     <dependency>
       <groupId>org.jetbrains.kotlinx</groupId>
       <artifactId>kotlinx-coroutines-core-jvm</artifactId>

@@ -74,6 +74,7 @@
       <artifactId>mysql-connector-j</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For fencing in SQLite, HSQLDB and Derby, which run inside the test. -->
     <dependency>
       <groupId>org.xerial</groupId>
       <artifactId>sqlite-jdbc</artifactId>
@@ -89,6 +90,7 @@
       <artifactId>derby</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the fencing guard behind a firewall for SQL. -->
     <dependency>
       <groupId>com.alibaba</groupId>
       <artifactId>druid</artifactId>
@@ -133,7 +135,8 @@
       <artifactId>spring-boot-starter-validation</artifactId>
       <scope>test</scope>
     </dependency>
-    <!-- For JTA: a transaction manager, and a pool that enlists its connections. -->
+    <!-- For JTA: a transaction manager, and a pool that enlists its connections.
+         Narayana needs the Connectors API, but does not bring it. -->
     <dependency>
       <groupId>org.jboss.narayana.jta</groupId>
       <artifactId>narayana-jta</artifactId>

@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Every test runs in one of the two scripts of {@code .ci}, or develop.md lists it as run
- * by hand.
+ * Every test runs in one of the two scripts of {@code .ci}, or their README lists it as
+ * run by hand.
  */
 @Tag("slow")
 class CiScriptsTests {
@@ -74,7 +74,7 @@ class CiScriptsTests {
 		assertThat(parts).isNotEmpty()
 			.isEqualTo(find("(?m)^parts=\\((.*)\\)", script))
 			.isEqualTo(find("part: \\[(.*)]", read(".github/workflows/release-check.yml")))
-			.isEqualTo(find("(?m)^\\| `\\.ci/release ([\\w-]+)` ", read("src/docs/how-to/develop.md")));
+			.isEqualTo(find("(?m)^\\| `\\.ci/release ([\\w-]+)` ", read(".ci/README.md")));
 	}
 
 	@Test
@@ -157,7 +157,7 @@ class CiScriptsTests {
 
 	/** The names in the last cell of a row. */
 	private Set<String> listed(String row) throws IOException {
-		String line = read("src/docs/how-to/develop.md").lines()
+		String line = read(".ci/README.md").lines()
 			.filter((each) -> each.startsWith("| " + row + " |"))
 			.findFirst()
 			.orElseThrow();

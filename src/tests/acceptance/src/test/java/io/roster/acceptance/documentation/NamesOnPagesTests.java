@@ -20,7 +20,7 @@ class NamesOnPagesTests {
 
 	private static final String METADATA = "target/classes/META-INF/spring-configuration-metadata.json";
 
-	private static final String PAGES = "(README.*|CONTRIBUTING|src/docs/(how-to|tutorials)/.*)\\.md";
+	private static final String PAGES = "((.*/)?README.*|CONTRIBUTING|src/docs/(how-to|tutorials)/.*)\\.md";
 
 	/** Not a logger, such as {@code io.roster.audit}. */
 	private static final Pattern PROPERTY = Pattern.compile("(?<![\\w./-])(roster(?:\\.[a-z][a-z-]*){2,})");
