@@ -6,7 +6,7 @@ import { createRequire, register } from 'node:module';
 const { JSDOM } = createRequire(import.meta.url)('jsdom');
 
 const { window } = new JSDOM('<!doctype html>', { url: 'http://localhost/', pretendToBeVisual: true });
-const names = ['window', 'document', 'navigator', 'location', 'localStorage', 'sessionStorage', 'requestAnimationFrame'];
+const names = ['window', 'document', 'navigator', 'location', 'localStorage', 'sessionStorage', 'addEventListener', 'requestAnimationFrame'];
 for (const name of names) {
   // Newer versions of Node have some of these as read-only properties.
   Object.defineProperty(globalThis, name, { value: window[name], configurable: true, writable: true });

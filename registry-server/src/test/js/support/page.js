@@ -11,3 +11,6 @@ export function draw(template) {
 export function textOf(element) {
   return element.textContent.replace(/\s+/g, ' ').trim();
 }
+
+/** Returns the texts of the elements that match a selector. */
+export const textsOf = (element, selector) => [...element.querySelectorAll(selector)].map(textOf);
