@@ -14,8 +14,8 @@ import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceEvent;
 import io.roster.discovery.directory.ServiceListener;
 import io.roster.http.stream.StreamEvent;
+import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.instances.registration.ClientStates;
-import io.roster.registry.instances.registration.InstanceView;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

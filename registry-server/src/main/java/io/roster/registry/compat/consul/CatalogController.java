@@ -10,7 +10,7 @@ import io.roster.http.access.Caller;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.compat.consul.ConsulAnswers.Query;
 import io.roster.registry.compat.consul.ConsulViews.Entry;
-import io.roster.registry.instances.registration.HealthCheck;
+import io.roster.registry.instances.model.HealthCheck;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;

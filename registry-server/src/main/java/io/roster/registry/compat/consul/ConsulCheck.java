@@ -12,9 +12,9 @@ import java.util.Set;
 import java.util.TreeMap;
 
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instances.registration.HealthCheck;
-import io.roster.registry.instances.registration.HealthCheck.State;
-import io.roster.registry.instances.registration.Probe;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.HealthCheck.State;
+import io.roster.registry.instances.model.Probe;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.StringUtils;

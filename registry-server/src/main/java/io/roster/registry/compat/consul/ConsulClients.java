@@ -17,10 +17,10 @@ import java.util.stream.Stream;
 import io.roster.discovery.Instance;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.compat.consul.ConsulRegistration.Field;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.instances.registration.ClientStates.ClientState;
-import io.roster.registry.instances.registration.HealthCheck;
-import io.roster.registry.instances.registration.RegistrationKey;
 import io.roster.registry.shared.SetMap;
 import org.jspecify.annotations.Nullable;
 

@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import io.roster.discovery.Instance;
 import io.roster.discovery.lane.Lanes;
 import io.roster.registry.compat.consul.ConsulViews.Entry;
-import io.roster.registry.instances.registration.HealthCheck;
+import io.roster.registry.instances.model.HealthCheck;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

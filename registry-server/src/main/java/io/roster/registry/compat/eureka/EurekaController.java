@@ -16,7 +16,7 @@ import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.compat.eureka.EurekaDocument.Format;
-import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.RegistrationProperties;
 import io.roster.registry.instances.registration.Registrations;

@@ -4,7 +4,7 @@ import java.util.Locale;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.StatusSetting;
+import io.roster.registry.instances.model.StatusSetting;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;

@@ -12,7 +12,7 @@ import io.roster.discovery.directory.ServiceEvent;
 import io.roster.discovery.directory.ServiceListener;
 import io.roster.http.stream.StreamEvent;
 import io.roster.http.stream.StreamSource;
-import io.roster.registry.instances.registration.InstanceView;
+import io.roster.registry.instances.model.InstanceView;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

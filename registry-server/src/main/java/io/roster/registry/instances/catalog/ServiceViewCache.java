@@ -7,7 +7,7 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
-import io.roster.registry.instances.registration.InstanceView;
+import io.roster.registry.instances.model.InstanceView;
 import io.swagger.v3.oas.annotations.media.Schema;
 import tools.jackson.core.io.SerializedString;
 import tools.jackson.databind.SerializationFeature;

@@ -15,10 +15,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.roster.coordination.Subscription;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.Probe;
 import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.instances.registration.ClientStates.ClientState;
-import io.roster.registry.instances.registration.HealthCheck;
-import io.roster.registry.instances.registration.Probe;
 import io.roster.registry.instances.registration.Registrations;
 import io.roster.registry.instances.replicas.ReplicaMembership;
 import io.roster.registry.instances.replicas.WorkShares.CheckDuty;

@@ -24,8 +24,8 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 import io.netty.handler.ssl.util.InsecureTrustManagerFactory;
-import io.roster.registry.instances.registration.HealthCheck.State;
-import io.roster.registry.instances.registration.Probe;
+import io.roster.registry.instances.model.HealthCheck.State;
+import io.roster.registry.instances.model.Probe;
 import lombok.RequiredArgsConstructor;
 
 import org.springframework.http.HttpStatus;

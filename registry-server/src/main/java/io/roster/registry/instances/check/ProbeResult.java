@@ -2,7 +2,7 @@ package io.roster.registry.instances.check;
 
 import java.util.regex.Pattern;
 
-import io.roster.registry.instances.registration.HealthCheck.State;
+import io.roster.registry.instances.model.HealthCheck.State;
 
 /**
  * The result of one health check call.

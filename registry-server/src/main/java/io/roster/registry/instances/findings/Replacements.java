@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.StatusReason;
+import io.roster.registry.instances.status.StatusReason;
 import org.jspecify.annotations.Nullable;
 
 /**

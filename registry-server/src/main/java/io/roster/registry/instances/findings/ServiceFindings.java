@@ -1,5 +1,6 @@
 package io.roster.registry.instances.findings;
 
+import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -20,19 +21,16 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
-import io.roster.registry.instances.registration.InstanceFaults;
+import io.roster.registry.instances.status.InstanceFaults;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.annotation.PreDestroy;
 import org.jspecify.annotations.Nullable;
 
-import org.springframework.stereotype.Component;
-
 /**
  * The services that are down or partly down. The findings also change as time passes, so
  * they are determined once a second for the meters and the listeners.
  */
-@Component
 public class ServiceFindings {
 
 	private static final Comparator<ServiceFinding> WORST_FIRST = Comparator.comparing(ServiceFinding::level)
@@ -55,6 +53,8 @@ public class ServiceFindings {
 
 	private final FindingMeters meters;
 
+	private final Clock clock;
+
 	private final AtomicBoolean hasNewEvents = new AtomicBoolean(true);
 
 	private Map<String, Timeline> timelines = Map.of();
@@ -63,11 +63,13 @@ public class ServiceFindings {
 
 	private volatile @Nullable View latest;
 
-	ServiceFindings(Directory directory, InstanceHistory history, InstanceFaults faults, MeterRegistry meters) {
+	ServiceFindings(Directory directory, InstanceHistory history, InstanceFaults faults, MeterRegistry meters,
+			Clock clock) {
 		this.directory = directory;
 		this.history = history;
 		this.faults = faults;
 		this.meters = new FindingMeters(meters);
+		this.clock = clock;
 		history.subscribe((event) -> this.hasNewEvents.set(true));
 		this.thread.repeat(this::refresh, Duration.ofSeconds(1));
 	}
@@ -146,7 +148,7 @@ public class ServiceFindings {
 
 	private Map<String, Timeline> readTimelines() {
 		Map<String, Timeline> timelines = new HashMap<>();
-		for (HistoryEvent event : this.history.since(Instant.now().minus(Timeline.LENGTH))) {
+		for (HistoryEvent event : this.history.since(this.clock.instant().minus(Timeline.LENGTH))) {
 			if (!isInLane(event.service())) {
 				timelines.computeIfAbsent(event.service(), (service) -> new Timeline()).add(event);
 			}
@@ -155,7 +157,7 @@ public class ServiceFindings {
 	}
 
 	private View find(Set<String> listedServices, Map<String, Timeline> timelines) {
-		Instant now = Instant.now();
+		Instant now = this.clock.instant();
 		Set<String> services = new HashSet<>(listedServices);
 		services.addAll(timelines.keySet());
 		Timeline empty = new Timeline();

@@ -18,7 +18,7 @@ import io.roster.registry.instances.findings.ServiceFinding.Cause;
 import io.roster.registry.instances.findings.ServiceFinding.Level;
 import io.roster.registry.instances.findings.ServiceFinding.Reason;
 import io.roster.registry.instances.history.HistoryEvent;
-import io.roster.registry.instances.registration.StatusReason;
+import io.roster.registry.instances.status.StatusReason;
 import org.jspecify.annotations.Nullable;
 
 /**

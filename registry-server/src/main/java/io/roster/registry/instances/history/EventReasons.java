@@ -7,8 +7,8 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.instances.history.HistoryEvent.Change;
 import io.roster.registry.instances.history.HistoryEvent.Reason;
-import io.roster.registry.instances.registration.InstanceFaults;
-import io.roster.registry.instances.registration.StatusReason;
+import io.roster.registry.instances.status.InstanceFaults;
+import io.roster.registry.instances.status.StatusReason;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

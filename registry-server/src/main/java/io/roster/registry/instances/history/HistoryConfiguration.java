@@ -8,7 +8,7 @@ import io.roster.coordination.Mirror;
 import io.roster.discovery.InstanceParser;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.instances.registration.ClientStates;
-import io.roster.registry.instances.registration.InstanceFaults;
+import io.roster.registry.instances.status.InstanceFaults;
 import io.roster.registry.shared.ZnodeRoots;
 
 import org.springframework.beans.factory.ObjectProvider;

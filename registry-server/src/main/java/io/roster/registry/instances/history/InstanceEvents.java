@@ -21,7 +21,7 @@ import io.roster.discovery.InstanceVersion;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.instances.history.HistoryEvent.Cause;
 import io.roster.registry.instances.history.HistoryEvent.Change;
-import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.shared.ZnodeRoots;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.data.Stat;

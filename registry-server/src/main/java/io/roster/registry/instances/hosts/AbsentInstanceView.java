@@ -1,8 +1,8 @@
 package io.roster.registry.instances.hosts;
 
 import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.instances.registration.AbsentInstance;
-import io.roster.registry.instances.registration.StatusSetting;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 
 import io.roster.discovery.Instance;
-import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.model.RegistrationKey;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -5,8 +5,8 @@ import java.util.List;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.InstanceView;
-import io.roster.registry.instances.registration.StatusSetting;
+import io.roster.registry.instances.model.InstanceView;
+import io.roster.registry.instances.model.StatusSetting;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 

@@ -7,7 +7,7 @@ import io.roster.discovery.directory.Directory;
 import io.roster.http.access.AuditLog;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.hosts.HostDrains.Change;
-import io.roster.registry.instances.registration.InstanceView;
+import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.HostChangeId;
 import io.swagger.v3.oas.annotations.Operation;

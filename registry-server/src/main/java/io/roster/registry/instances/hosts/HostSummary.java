@@ -8,7 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.StatusSetting;
+import io.roster.registry.instances.model.StatusSetting;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**

@@ -11,13 +11,13 @@ import java.util.TreeMap;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.registry.instances.edits.OperatorEdits;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
+import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.instances.registration.AbsentInstance;
 import io.roster.registry.instances.registration.AbsentInstances;
 import io.roster.registry.instances.registration.ClientStates;
-import io.roster.registry.instances.registration.OperatorEdits;
-import io.roster.registry.instances.registration.StatusSetting;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
 

@@ -7,9 +7,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.roster.registry.instances.registration.ClientRegistration;
-import io.roster.registry.instances.registration.ImportedInstances;
-import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.RegistrationKey;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 

@@ -6,7 +6,7 @@ import java.util.Set;
 
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.RegistrationKey;
+import io.roster.registry.instances.model.RegistrationKey;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;

@@ -24,7 +24,6 @@ import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.reserve.ReserveFormat;
-import io.roster.registry.instances.registration.ImportedInstances;
 import io.roster.registry.shared.ZnodeRoots;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;

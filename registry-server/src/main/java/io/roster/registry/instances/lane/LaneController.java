@@ -13,7 +13,7 @@ import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instances.registration.InstanceView;
+import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,6 +1,7 @@
 package io.roster.registry.instances.registration;
 
 import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.model.StatusSetting;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,4 +18,13 @@ import org.jspecify.annotations.Nullable;
  */
 public record AbsentInstance(String registrationId, String name, String address, int port, @Nullable String ipAddress,
 		InstanceStatus status, @Nullable StatusSetting setting) {
+
+	/**
+	 * Returns the path of the znode that keeps the status.
+	 * @return the path of the record of the registration
+	 */
+	public String recordPath() {
+		return RegistrationRecord.path(this.registrationId);
+	}
+
 }

@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.instances.model.RegistrationKey;
+import io.roster.registry.instances.model.StatusSetting;
 import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;

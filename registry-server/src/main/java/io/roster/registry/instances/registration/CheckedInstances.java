@@ -11,7 +11,7 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceParser;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.instances.model.RegistrationKey;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;

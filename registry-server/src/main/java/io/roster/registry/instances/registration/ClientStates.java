@@ -17,7 +17,8 @@ import io.roster.coordination.Subscription;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.shared.problem.Problem;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -134,9 +135,9 @@ public final class ClientStates implements AutoCloseable {
 	 * Returns the protocol-specific fields of an instance from the mirror, without a
 	 * request to ZooKeeper.
 	 * @param instance an instance from a directory
-	 * @return the {@linkplain ClientRegistration#fields() fields} as they were
-	 * registered, which are empty if the instance only has checks; or {@code null} if the
-	 * instance no longer exists, or has neither a client of another protocol nor checks
+	 * @return the fields as they were registered, which are empty if the instance only
+	 * has checks; or {@code null} if the instance no longer exists, or has neither a
+	 * client of another protocol nor checks
 	 */
 	public @Nullable JsonNode fields(Instance instance) {
 		ClientState state = state(instance);
@@ -199,7 +200,7 @@ public final class ClientStates implements AutoCloseable {
 	 * Returns the client data in the record of an instance, or {@code null} if the mirror
 	 * has none.
 	 */
-	@Nullable ClientData clientData(Instance instance) {
+	public @Nullable ClientData clientData(Instance instance) {
 		String id = instance.registrationId();
 		if (id == null || !this.versions.containsKey(id)) {
 			return null;
@@ -240,7 +241,7 @@ public final class ClientStates implements AutoCloseable {
 	 * @return {@code false} if only the instance's own application rewrites the znode
 	 * @throws ProblemException if the records have not been loaded yet
 	 */
-	boolean keepsOperatorEdits(Instance instance) {
+	public boolean keepsOperatorEdits(Instance instance) {
 		Problem.requireLoaded(this.loaded, this.records::refusal);
 		return fields(instance) != null;
 	}
@@ -297,8 +298,7 @@ public final class ClientStates implements AutoCloseable {
 	 * The latest data that the client of an instance has submitted, together with the
 	 * results of the health checks.
 	 *
-	 * @param fields the {@linkplain ClientRegistration#fields() fields} as they were
-	 * registered
+	 * @param fields the fields as they were registered
 	 * @param checks the health checks of the instance
 	 * @param override the status that overrides the client's own status, or {@code null}
 	 * if there is none

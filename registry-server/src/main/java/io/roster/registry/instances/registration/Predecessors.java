@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Objects;
 
 import io.roster.coordination.Node;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.HealthCheck;
 import org.apache.zookeeper.Op;
 
 /**

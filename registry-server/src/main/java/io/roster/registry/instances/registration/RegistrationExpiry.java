@@ -22,8 +22,8 @@ import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.registry.instances.model.HealthCheck;
 import io.roster.registry.instances.registration.RegistrationListener.RowChange;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
@@ -51,8 +51,6 @@ import org.jspecify.annotations.Nullable;
  */
 @Slf4j
 final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
-
-	static final String TIMEOUT_OUTPUT = "TTL expired";
 
 	private static final Duration TICK = Duration.ofMillis(250);
 
@@ -300,7 +298,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		Predicate<HealthCheck> isTimedOut = (check) -> check.id().equals(due.check()) && check.reports() == due.state()
 				&& !check.fails();
 		CompletableFuture<Void> unused = this.registrations
-			.reportCheckResult(id, isTimedOut, HealthCheck.State.CRITICAL, TIMEOUT_OUTPUT)
+			.reportCheckResult(id, isTimedOut, HealthCheck.State.CRITICAL, HealthCheck.TIMEOUT_OUTPUT)
 			.whenComplete((done, failure) -> {
 				if (failure != null) {
 					log.debug("Check {} of {} has timed out, but could not be marked as failed", due.check(), id,

@@ -7,6 +7,7 @@ import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceParser;
+import io.roster.registry.instances.model.RegistrationKey;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;

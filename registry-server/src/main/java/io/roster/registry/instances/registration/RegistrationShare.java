@@ -36,7 +36,7 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 	 * client can set it.
 	 */
 	static boolean isReserveCopy(StoredRegistration registration) {
-		RegistrationRecord.ClientData client = registration.client();
+		ClientData client = registration.client();
 		return String.valueOf(registration.recordPath()).startsWith(IMPORT_PATH_PREFIX) && client != null
 				&& client.metadata().containsKey(ReserveFormat.CENTRE_KEY);
 	}

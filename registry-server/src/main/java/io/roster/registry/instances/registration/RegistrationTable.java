@@ -22,6 +22,7 @@ import io.roster.coordination.Snapshot;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceFormat;
+import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.instances.registration.RegistrationListener.RowChange;
 import io.roster.registry.instances.registration.RegistrationShare.Size;
 import io.roster.registry.shared.SetMap;

@@ -19,10 +19,12 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.RegistrationKey;
+import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.instances.registration.StoredRegistration.OperatorEdit;
 import io.roster.registry.instances.registration.RegistrationPlan.Kind;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
 import io.roster.registry.instances.registration.RegistrationWriter.Planner;
 import io.roster.registry.instances.registration.RegistrationWriter.WriteRequest;
 import org.apache.zookeeper.KeeperException;
@@ -146,7 +148,7 @@ public final class Registrations {
 	 * has no record, the instance is written without reading from ZooKeeper first. Should
 	 * the record exist after all, the write fails and the next attempt reads it.
 	 */
-	CompletableFuture<Void> registerImported(RegistrationKey key, ClientRegistration requested) {
+	public CompletableFuture<Void> registerImported(RegistrationKey key, ClientRegistration requested) {
 		RegistrationOwner server = RegistrationOwner.SERVER;
 		RegistrationLookup lookup = lookup(key.registrationId());
 		StoredRegistration found = lookup.findInMirrors();
@@ -229,7 +231,7 @@ public final class Registrations {
 	 * @return a future that completes with the instance when ZooKeeper has committed it
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
-	CompletableFuture<InstanceWithTtl> register(ClientRegistration requested, RegistrationOwner caller) {
+	public CompletableFuture<InstanceWithTtl> register(ClientRegistration requested, RegistrationOwner caller) {
 		return this.ownApi.register(requested, caller);
 	}
 
@@ -371,7 +373,7 @@ public final class Registrations {
 	 * @return a future with the instance as read after the change. It fails if the
 	 * instance is gone or has been replaced by a newer one
 	 */
-	CompletableFuture<Instance> edit(Instance instance, @Nullable InstanceStatus status,
+	public CompletableFuture<Instance> edit(Instance instance, @Nullable InstanceStatus status,
 			Map<String, @Nullable String> metadata, List<Op> additionalOps) {
 		boolean setsStatus = status != null;
 		InstanceStatus override = (status != InstanceStatus.UP) ? status : null;
@@ -389,7 +391,7 @@ public final class Registrations {
 	 * Removes the operator's status of an expired instance, in one transaction with the
 	 * given operation. The future fails if the instance has returned.
 	 */
-	CompletableFuture<Void> removeRetainedStatus(String registrationId, Op additionalOp) {
+	public CompletableFuture<Void> removeRetainedStatus(String registrationId, Op additionalOp) {
 		return change(registrationId, null,
 				(found, isLastTry) -> found.planRetainedStatusRemoval().precededBy(List.of(additionalOp)));
 	}
@@ -402,7 +404,7 @@ public final class Registrations {
 	 * @return a future with the renewed instance. It fails if the instance is gone, was
 	 * not registered over HTTP, or may not be renewed by the caller
 	 */
-	CompletableFuture<InstanceWithTtl> heartbeat(String id, RegistrationOwner caller) {
+	public CompletableFuture<InstanceWithTtl> heartbeat(String id, RegistrationOwner caller) {
 		return Tasks.withTimeout(this.heartbeats
 			.heartbeat(id, RegistrationLookup.ofInstance(this.table, id), StoredRegistration::isComplete, caller)
 			.thenApply(Supplier::get));
@@ -439,7 +441,7 @@ public final class Registrations {
 	 * existed. It fails if the instance was not registered over HTTP, or if the caller
 	 * may not remove it
 	 */
-	CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
+	public CompletableFuture<Boolean> deregister(String id, RegistrationOwner caller) {
 		return remove(RegistrationLookup.ofInstance(this.table, id),
 				(found, isLastTry) -> found.planDeregistration(id, caller));
 	}

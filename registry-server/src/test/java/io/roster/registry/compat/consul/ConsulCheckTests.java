@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instances.registration.Probe;
+import io.roster.registry.instances.model.Probe;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;

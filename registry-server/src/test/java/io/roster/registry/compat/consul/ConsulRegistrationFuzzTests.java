@@ -9,8 +9,8 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instances.registration.ClientRegistration;
-import io.roster.registry.instances.registration.HealthCheck;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.HealthCheck;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 

@@ -17,7 +17,7 @@ import io.roster.discovery.InstanceTooLargeException;
 import io.roster.discovery.Layout;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.compat.eureka.EurekaDocument.Format;
-import io.roster.registry.instances.registration.ClientRegistration;
+import io.roster.registry.instances.model.ClientRegistration;
 import io.roster.registry.instances.registration.RegistrationProperties;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.node.ObjectNode;

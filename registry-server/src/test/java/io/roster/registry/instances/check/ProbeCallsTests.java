@@ -26,8 +26,8 @@ import javax.net.ssl.SSLContext;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
-import io.roster.registry.instances.registration.HealthCheck.State;
-import io.roster.registry.instances.registration.Probe;
+import io.roster.registry.instances.model.HealthCheck.State;
+import io.roster.registry.instances.model.Probe;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;

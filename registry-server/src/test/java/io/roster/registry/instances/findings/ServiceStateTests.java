@@ -16,7 +16,7 @@ import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.HistoryEvent.Cause;
 import io.roster.registry.instances.history.HistoryEvent.Change;
-import io.roster.registry.instances.registration.StatusReason;
+import io.roster.registry.instances.status.StatusReason;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -11,9 +11,9 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.Layout;
-import io.roster.registry.instances.registration.ClientRegistration;
-import io.roster.registry.instances.registration.HealthCheck;
-import io.roster.registry.instances.registration.InstanceView;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.InstanceView;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 

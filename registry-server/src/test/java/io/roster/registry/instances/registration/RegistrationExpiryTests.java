@@ -15,6 +15,8 @@ import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.RegistrationKey;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;

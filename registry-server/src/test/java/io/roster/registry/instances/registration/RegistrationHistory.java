@@ -19,6 +19,8 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.RegistrationKey;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.ProblemException;
-import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
+import io.roster.registry.instances.model.HealthCheck;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;

@@ -21,8 +21,11 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceParser;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.Probe;
+import io.roster.registry.instances.model.RegistrationKey;
+import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.changes.Author;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
@@ -208,7 +211,7 @@ class SameAddressTests {
 		set(instance, InstanceStatus.DRAINING);
 	}
 
-	/** As {@link InstanceController} does. */
+	/** As {@code InstanceController} does. */
 	private void set(Instance instance, InstanceStatus status) {
 		Node node = node(RegistrationRecord.path(String.valueOf(instance.registrationId())));
 		if (Objects.requireNonNull(RegistrationRecord.read(node.data())).client() != null) {

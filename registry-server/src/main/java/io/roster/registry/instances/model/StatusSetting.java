@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.model;
 
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -22,18 +22,18 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 		@Schema(description = "The principal. anonymous if the server has no credentials", example = "ann") String by,
 		@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason) {
 
-	static final String AT = "instance_status_at";
+	public static final String AT = "instance_status_at";
 
 	private static final String BY = "instance_status_by";
 
-	static final String REASON = "instance_status_reason";
+	public static final String REASON = "instance_status_reason";
 
 	private static final Instant LATEST_TIME = Instant.parse("9999-12-31T00:00:00Z");
 
 	/**
 	 * The metadata keys under which a setting is stored.
 	 */
-	static final List<String> KEYS = List.of(AT, BY, REASON);
+	public static final List<String> KEYS = List.of(AT, BY, REASON);
 
 	/**
 	 * Returns the metadata of an instance without the entries of the status setting.
@@ -60,7 +60,7 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 		return (instance.status() != InstanceStatus.UP) ? read(instance.metadata()) : null;
 	}
 
-	static @Nullable StatusSetting read(Map<String, String> metadata) {
+	public static @Nullable StatusSetting read(Map<String, String> metadata) {
 		String by = metadata.get(BY);
 		if (by == null) {
 			return null;
@@ -72,7 +72,7 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 * Returns the time in a metadata entry, or {@code null} if it has none that clients
 	 * can show as a date.
 	 */
-	static @Nullable Instant parseTime(@Nullable String text) {
+	public static @Nullable Instant parseTime(@Nullable String text) {
 		if (text == null) {
 			return null;
 		}
@@ -91,7 +91,7 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 * {@code UP}, the edits remove the setting instead. A {@code null} value removes an
 	 * entry.
 	 */
-	static Map<String, @Nullable String> entries(InstanceStatus status, Author author, Instant now) {
+	public static Map<String, @Nullable String> entries(InstanceStatus status, Author author, Instant now) {
 		Map<String, @Nullable String> entries = removalEntries();
 		if (status != InstanceStatus.UP) {
 			entries.put(AT, now.toString());
@@ -105,7 +105,7 @@ public record StatusSetting(@Schema(description = "When") @Nullable Instant at,
 	 * Returns the metadata edits that remove a setting, as a mutable map with a
 	 * {@code null} value for each key. Used for a status whose author is unknown.
 	 */
-	static Map<String, @Nullable String> removalEntries() {
+	public static Map<String, @Nullable String> removalEntries() {
 		Map<String, @Nullable String> entries = new HashMap<>();
 		for (String key : KEYS) {
 			entries.put(key, null);

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.registration.api;
 
 import java.net.URI;
 import java.time.Duration;
@@ -8,7 +8,12 @@ import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.ServiceName;
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.instances.registration.Heartbeats.InstanceWithTtl;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.InstanceView;
+import io.roster.registry.instances.registration.InstanceWithTtl;
+import io.roster.registry.instances.registration.RegistrationOwner;
+import io.roster.registry.instances.registration.RegistrationProperties;
+import io.roster.registry.instances.registration.Registrations;
 import io.roster.registry.shared.problem.DurationText;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,10 +1,12 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.status;
 
 import java.util.Set;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.instances.model.StatusSetting;
+import io.roster.registry.instances.registration.ClientData;
+import io.roster.registry.instances.registration.ClientStates;
 import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;

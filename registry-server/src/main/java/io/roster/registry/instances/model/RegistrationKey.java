@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.model;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -28,7 +28,7 @@ public record RegistrationKey(String client, String scope, String id) {
 	/**
 	 * The client type of registrations through Roster's own API.
 	 */
-	static final String REST = "rest";
+	public static final String REST = "rest";
 
 	/**
 	 * The client type of the copies of another registry's instances.
@@ -81,7 +81,7 @@ public record RegistrationKey(String client, String scope, String id) {
 	/**
 	 * Generates a random registration id for a client that has not chosen an id.
 	 */
-	static String newRegistrationId() {
+	public static String newRegistrationId() {
 		return PREFIX + UUID.randomUUID();
 	}
 

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.status;
 
 import java.time.Instant;
 import java.util.ArrayList;
@@ -6,7 +6,11 @@ import java.util.List;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.Probe;
+import io.roster.registry.instances.model.RegistrationKey;
+import io.roster.registry.instances.model.StatusSetting;
+import io.roster.registry.instances.registration.ClientData;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -122,7 +126,7 @@ public record StatusReason(@Schema(description = "The name of the service", exam
 	private static String describeFailure(HealthCheck check) {
 		String output = check.output();
 		if (check.probe() == null) {
-			return output.equals(RegistrationExpiry.TIMEOUT_OUTPUT) ? output : REPORTED;
+			return output.equals(HealthCheck.TIMEOUT_OUTPUT) ? output : REPORTED;
 		}
 		String prefix = check.probe() + ": ";
 		if (!output.startsWith(prefix)) {

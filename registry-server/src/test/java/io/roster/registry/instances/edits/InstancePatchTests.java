@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.edits;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;

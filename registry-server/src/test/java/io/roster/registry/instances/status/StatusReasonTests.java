@@ -1,22 +1,22 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.status;
 
-import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.Layout;
-import io.roster.registry.instances.registration.RegistrationRecord.ClientData;
-import io.roster.registry.instances.registration.StatusReason.Cause;
+import io.roster.registry.instances.registration.ClientData;
+import io.roster.registry.instances.status.StatusReason.Cause;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+import static io.roster.registry.instances.registration.StoredClients.checked;
+import static io.roster.registry.instances.registration.StoredClients.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -44,20 +44,14 @@ class StatusReasonTests {
 	void aCheckWithoutAResultHasNotFailed() {
 		ClientData pending = checked(PROBE, "", 0);
 		assertThat(reasons(pending)).extracting(StatusReason::cause).containsExactly(Cause.CHECK_PENDING);
-		assertThat(pending.withFailureTimes(pending, NOW).failedAt()).isEmpty();
 	}
 
 	@Test
-	void aFailureKeepsItsFirstTime() {
-		ClientData first = checked("null", "", 1).withFailureTimes(checked("null", "", 0), NOW);
-		ClientData later = checked("null", "", 2).withFailureTimes(first, NOW.plusSeconds(9));
-		assertThat(reasons(later)).extracting(StatusReason::since).containsExactly(NOW);
-	}
-
-	@Test
-	void aFailureThatAnOlderReplicaHasStoredGetsNoTime() {
-		ClientData later = checked("null", "", 2).withFailureTimes(checked("null", "", 1), NOW);
-		assertThat(later.failedAt()).isEmpty();
+	void aFailureHasItsStoredTime() {
+		ClientData failed = client("""
+				'status':'OUT_OF_SERVICE','fields':{},'failedAt':{'c':%d},'checks':[{'id':'c','name':'c',
+				'state':'CRITICAL','output':'','reports':1,'ttlMs':0,'removalMs':1}]""".formatted(NOW.toEpochMilli()));
+		assertThat(reasons(failed)).extracting(StatusReason::since).containsExactly(NOW);
 	}
 
 	@Test
@@ -94,18 +88,6 @@ class StatusReasonTests {
 		assertThat(reasons(null, Map.of("instance_status_reason", " ", "instance_status_at", time)))
 			.extracting(StatusReason::detail, StatusReason::since)
 			.containsExactly(tuple(null, null));
-	}
-
-	private static ClientData checked(String probe, String output, int reports) {
-		return client("""
-				'status':'OUT_OF_SERVICE','fields':{},'checks':[{'id':'c','name':'c','state':'CRITICAL',
-				'output':'%s','reports':%d,'ttlMs':0,'removalMs':1,'probe':%s}]""".formatted(output, reports, probe));
-	}
-
-	private static ClientData client(String fields) {
-		String json = "{'ttlMs':1,'client':{'metadata':{}," + fields + "}}";
-		byte[] data = json.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
-		return Objects.requireNonNull(Objects.requireNonNull(RegistrationRecord.read(data)).client());
 	}
 
 	private static List<StatusReason> reasons(@Nullable ClientData client) {

@@ -1,10 +1,11 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.status;
 
 import java.util.List;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;

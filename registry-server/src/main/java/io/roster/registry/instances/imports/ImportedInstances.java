@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.imports;
 
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -17,6 +17,10 @@ import java.util.function.Function;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.model.ClientRegistration;
+import io.roster.registry.instances.model.RegistrationKey;
+import io.roster.registry.instances.registration.RegistrationOwner;
+import io.roster.registry.instances.registration.Registrations;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;

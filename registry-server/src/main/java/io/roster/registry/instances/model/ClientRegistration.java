@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.model;
 
 import java.time.Duration;
 import java.util.List;
@@ -66,7 +66,7 @@ public record ClientRegistration(String service, InstanceData data, Duration ttl
 	 * @param checks the new checks
 	 * @return the copy
 	 */
-	ClientRegistration withChecks(List<HealthCheck> checks) {
+	public ClientRegistration withChecks(List<HealthCheck> checks) {
 		InstanceData baseData = this.checks.isEmpty() ? this.data : this.data.withStatus(InstanceStatus.UP);
 		return copy(baseData, this.ttl, checks);
 	}

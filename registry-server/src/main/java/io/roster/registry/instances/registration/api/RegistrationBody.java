@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.registration.api;
 
 import java.net.URI;
 import java.time.Duration;
@@ -9,6 +9,9 @@ import java.util.Objects;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.instances.model.Probe;
+import io.roster.registry.instances.registration.RegistrationProperties;
 import io.roster.registry.shared.problem.DurationText;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.media.Schema;

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.edits;
 
 import java.time.Instant;
 import java.util.Arrays;
@@ -12,6 +12,8 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceList;
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.instances.model.InstanceView;
+import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.edits;
 
 import java.time.Instant;
 import java.util.List;
@@ -16,7 +16,12 @@ import io.roster.discovery.InstanceTooLargeException;
 import io.roster.discovery.directory.Directory;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.model.InstanceView;
+import io.roster.registry.instances.model.StatusSetting;
+import io.roster.registry.instances.registration.AbsentInstance;
+import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.instances.registration.ClientStates.ClientState;
+import io.roster.registry.instances.registration.Registrations;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
@@ -72,7 +77,7 @@ public class OperatorEdits {
 	 */
 	public CompletableFuture<Void> removeStatus(AbsentInstance instance, Author author, HostChangeId id) {
 		String registrationId = instance.registrationId();
-		ChangeLogEntry entry = ChangeLogEntry.ofInstance(RegistrationRecord.path(registrationId), instance.name(),
+		ChangeLogEntry entry = ChangeLogEntry.ofInstance(instance.recordPath(), instance.name(),
 				InstanceStatus.UP.name(), instance.address() + ":" + instance.port(), registrationId, author);
 		return this.registrations.removeRetainedStatus(registrationId, this.changeLog.toOperation(entry, id));
 	}

@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.model;
 
 import java.time.Instant;
 import java.util.Locale;
@@ -75,7 +75,7 @@ public record InstanceView(String id, String name, @Nullable Integer sequence, S
 	 * @return a unique identifier. A restarted process gets a new one, even with the same
 	 * instance-id
 	 */
-	static String registrationOf(Instance instance) {
+	public static String registrationOf(Instance instance) {
 		String id = instance.registrationId();
 		Instant time = instance.registrationTime();
 		if (id == null || time == null || RegistrationKey.isOverHttp(id)) {

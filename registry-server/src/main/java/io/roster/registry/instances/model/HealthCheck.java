@@ -1,4 +1,4 @@
-package io.roster.registry.instances.registration;
+package io.roster.registry.instances.model;
 
 import java.util.Objects;
 
@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record HealthCheck(String id, String name, State state, String output, long reports, long ttlMs, long removalMs,
 		@Nullable Probe probe) {
+
+	/** The output of a check whose client has not reported within the TTL. */
+	public static final String TIMEOUT_OUTPUT = "TTL expired";
 
 	private static final int MAX_OUTPUT_LENGTH = 500;
 
@@ -87,7 +90,7 @@ public record HealthCheck(String id, String name, State state, String output, lo
 	 * Returns whether the check fails because of a result, and not because it has none
 	 * yet.
 	 */
-	boolean hasFailed() {
+	public boolean hasFailed() {
 		return fails() && this.reports > 0;
 	}
 
