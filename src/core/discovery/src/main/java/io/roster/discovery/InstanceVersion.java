@@ -136,7 +136,8 @@ public record InstanceVersion(Instance instance, long revision) {
 	}
 
 	/**
-	 * Returns whether both instances have the same address and port.
+	 * Returns whether both instances have the same address and port. Roster itself does
+	 * not call this method, but it is part of the released API.
 	 * @param other the version to compare with
 	 * @return {@code false} if the endpoints differ, or if either instance has none
 	 */
