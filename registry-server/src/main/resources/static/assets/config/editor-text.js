@@ -1,18 +1,18 @@
 // Converts between an application's values and the editor's text. The server parses the text.
 
 import { callApi, apiPath } from '../api.js';
-import { errorInLine, rejectDuplicates, rejectYaml, scanProperties } from './editor-properties.js';
+import { t } from '../i18n.js';
 
 const ESCAPES = { '\\': '\\\\', '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 
 /** Backslashes, and what is invisible or would be changed by a text area or by the parser. */
 const NEEDS_ESCAPE = /\\|(?! )[\p{C}\p{Z}]| $/gu;
 
-/** Like the server's detection of the format, but a name may contain escaped separators. */
-const ASSIGNMENT = /^(?:(?:\\.|[^\s:=\\])+\s*=|!)/;
+/** The beginning of a comment in either format, or a part of a value that looks like one. */
+const COMMENT = /(?!^[#!]---\s*$)(?:(?<=^|(?<!\\)\s)#|^[ \t]*!(?!!\w))[^"'\\\n]*/gm;
 
-/** The beginning of a YAML comment, or a part of a value that looks like one. */
-const YAML_COMMENT = /(?<=^|\s)#[^"'\\\n]*/g;
+/** The messages for the causes of the server's problems. */
+const MESSAGES = { DUPLICATE: 'editor.twice', NESTED_YAML: 'editor.mixed' };
 
 const PROFILE_CONDITION = /^[^#\n]*on[-_]?profile/im;
 
@@ -39,47 +39,41 @@ export function fitsIntoText(key) {
   return !isCondition && !key.endsWith('[]');
 }
 
-function isProperties(text) {
-  const lines = text.split('\n').map((line) => line.trim());
-  return ASSIGNMENT.test(lines.find((line) => line && !line.startsWith('#')) ?? '');
+function errorInLine(message, line, values = {}) {
+  return Object.assign(new Error(t(message, { ...values, line })), { line });
 }
 
 function lineOfProfile(text) {
   return text.slice(0, Math.max(text.search(PROFILE_CONDITION), 0)).split('\n').length;
 }
 
-async function compareText(application, body, signal) {
+async function compareText(application, text, signal) {
   const path = apiPath`config/${application}/file/diff?unique=true`;
+  const body = { text };
   try {
     const { changes, unchanged, warnings = [] } = await callApi('POST', path, { body, signal });
     const lines = [...changes, ...unchanged].filter(({ value }) => value !== undefined);
     return { lines, warnings };
   } catch (error) {
-    if (error.problem?.field === 'profile' && application.includes(',')) {
+    const { field, cause, line, firstLine, key } = error.problem ?? {};
+    if (field === 'profile' && application.includes(',')) {
       // Only the comparison with the whole application names the profiles of the text.
-      const whole = await compareText(application.split(',')[0], body, signal);
+      const whole = await compareText(application.split(',')[0], text, signal);
       if (whole.lines.some(({ profile }) => profile)) {
         return whole;
       }
-      throw errorInLine('editor.profile', lineOfProfile(body.text));
+      throw errorInLine('editor.profile', lineOfProfile(text));
     }
-    throw Object.assign(error, { line: error.problem?.line });
+    if (cause in MESSAGES) {
+      throw errorInLine(MESSAGES[cause], line, { first: firstLine, key });
+    }
+    throw Object.assign(error, { line });
   }
 }
 
-async function readValues(application, body, signal) {
-  const { lines, warnings } = await compareText(application, body, signal);
-  const profiles = new Set(lines.map(({ profile }) => profile).filter(Boolean));
-  if (profiles.size > 0) {
-    const error = errorInLine('editor.profile', lineOfProfile(body.text));
-    throw Object.assign(error, { profiles: [...profiles] });
-  }
-  return { values: new Map(lines.map(({ key, value }) => [key, value])), warnings };
-}
-
-function hasYamlComments(text, values) {
+function hasComments(text, values) {
   const allValues = [...values.values()].join('\n');
-  return (text.match(YAML_COMMENT) ?? []).some((comment) => !allValues.includes(comment.trim()));
+  return (text.match(COMMENT) ?? []).some((comment) => !allValues.includes(comment.trim()));
 }
 
 /**
@@ -88,13 +82,12 @@ function hasYamlComments(text, values) {
  * property profiles. An error has the property line, if the line is known.
  */
 export async function parseText(application, text, signal) {
-  if (!isProperties(text)) {
-    const parsed = await readValues(application, { text }, signal);
-    return { ...parsed, hasComments: hasYamlComments(text, parsed.values) };
+  const { lines, warnings } = await compareText(application, text, signal);
+  const profiles = new Set(lines.map(({ profile }) => profile).filter(Boolean));
+  if (profiles.size > 0) {
+    const error = errorInLine('editor.profile', lineOfProfile(text));
+    throw Object.assign(error, { profiles: [...profiles] });
   }
-  const { entries, comments } = scanProperties(text);
-  rejectYaml(entries);
-  rejectDuplicates(entries);
-  const parsed = await readValues(application, { text: text + '\n', format: 'PROPERTIES' }, signal);
-  return { ...parsed, hasComments: comments.length > 0 };
+  const values = new Map(lines.map(({ key, value }) => [key, value]));
+  return { values, warnings, hasComments: hasComments(text, values) };
 }

@@ -1,9 +1,12 @@
 package io.roster.registry.config;
 
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.problem.ProblemException;
 import io.roster.registry.config.file.ConfigFile;
 import io.roster.registry.config.file.FileFormat;
+import io.roster.registry.config.file.PropertiesMistakes;
 import io.roster.registry.config.file.YamlDuplicates;
+import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -16,16 +19,30 @@ record FileBody(@Schema(description = "The file.", example = "ride.price: 2.75")
 
 	/**
 	 * Parses the text as a configuration file, rejecting a missing or invalid text.
-	 * @param unique whether to reject a YAML document with two values for a property
+	 * @param unique whether to reject two values for a property in one document, and
+	 * nested YAML in properties
 	 */
 	ConfigFile read(boolean unique) {
 		if (this.text == null) {
 			throw new InvalidRequestException("text", "text is missing: the content of a YAML or properties file.");
 		}
-		if (unique) {
-			YamlDuplicates.reject(this.text, this.format);
+		if (!unique) {
+			return ConfigFile.read(this.text, this.format);
 		}
-		return ConfigFile.read(this.text, this.format);
+		FileFormat actualFormat = (this.format != null) ? this.format : FileFormat.detectWithEscapes(this.text);
+		if (actualFormat == FileFormat.YAML) {
+			YamlDuplicates.reject(this.text);
+		}
+		else {
+			PropertiesMistakes.find(this.text).ifPresent(FileBody::reject);
+		}
+		return ConfigFile.read(this.text, actualFormat);
+	}
+
+	private static void reject(PropertiesMistakes.Mistake mistake) {
+		ProblemException problem = Problem.INVALID_REQUEST.exception(mistake.reason()).with("field", "text");
+		mistake.members().forEach(problem::with);
+		throw problem;
 	}
 
 }

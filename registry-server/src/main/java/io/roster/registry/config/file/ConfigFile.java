@@ -150,10 +150,14 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 		if (text.indexOf('\0') >= 0) {
 			throw invalid("The file is not text, or has an unknown encoding. Save it as UTF-8.");
 		}
-		// Concatenated files can have a byte order mark in the middle.
-		String plain = text.replaceAll("(?m)^\ufeff", "");
+		String plain = withoutByteOrderMarks(text);
 		FileFormat actualFormat = (format != null) ? format : FileFormat.detect(plain);
 		return load(plain, actualFormat);
+	}
+
+	/** Concatenated files can have a byte order mark in the middle. */
+	static String withoutByteOrderMarks(String text) {
+		return text.replaceAll("(?m)^\ufeff", "");
 	}
 
 	/**

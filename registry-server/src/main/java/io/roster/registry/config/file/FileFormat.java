@@ -64,6 +64,16 @@ public enum FileFormat {
 	}
 
 	/**
+	 * Detects the format of a text whose first name may have an escaped space or colon,
+	 * as the console's editor writes it. An import reads such a text as YAML.
+	 * @param text the content of the file
+	 * @return the format
+	 */
+	public static FileFormat detectWithEscapes(String text) {
+		return detect(ConfigFile.withoutByteOrderMarks(text).replaceAll("\\\\[ \t:]", "_"));
+	}
+
+	/**
 	 * Parses the text into one property source per document. YAML is validated first, and
 	 * is rejected if a document is not a map, too large or too deep.
 	 * @param mapNameConsumer a callback that receives the property name of each YAML map

@@ -24,7 +24,8 @@ class ConfigFileFuzzTests {
 	void isRejectedOrHasValues(byte[] data) {
 		String text = new String(data, StandardCharsets.UTF_8);
 		try {
-			YamlDuplicates.reject(text, null);
+			PropertiesMistakes.find(text);
+			YamlDuplicates.reject(text);
 			ConfigFile.read(text, null)
 				.profiles()
 				.values()

@@ -95,7 +95,7 @@ class ConfigFileTests {
 			""")
 	void aDuplicateInYamlIsFoundWithBothLines(String text, String message) {
 		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n"), null))
+			.isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n")))
 			.withMessageStartingWith(message);
 	}
 
@@ -103,7 +103,36 @@ class ConfigFileTests {
 	@ValueSource(strings = { "a: 1~---~a: 2", "a.b: 1~a: {b: 1}", "a: &d {x: 1}~b:~  <<: *d~  x: 2", "a: &a [*a]",
 			"m: {max-wait: 1, maxWait: 2}", "a: [{b: 1}, {b: 2}]", "a: |~  b: 1~  b: 2", "a: b: c" })
 	void overridesAndOtherSpellingsAreNoDuplicates(String text) {
-		assertThatNoException().isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n"), null));
+		assertThatNoException().isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n")));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', quoteCharacter = '`', textBlock = """
+			ride.price=400~b=1~ride.\\u0070rice : 2 ; Lines 1 and 3 both set ride.price.
+			a=1~a=1~~# note~  a=                    ; Lines 1 and 5 both set a.
+			x=1~a=one\\~  two~a=one\\~  three       ; Lines 2 and 4 both set a.
+			a=C:\\\\~a=D:                           ; Lines 1 and 2 both set a.
+			`# note\\~a=1~a=2`                      ; Lines 2 and 3 both set a.
+			a=1~#---~a=2~a=3                        ; Lines 3 and 4 both set a.
+			a=1~server:~  port: 80                  ; Line 2 is YAML
+			a=1~  redis:~    host: cache            ; Line 2 is YAML
+			a=1~b=2~  host: cache~  port: 1         ; Line 3 is YAML
+			a=1~sql: |~  x=1                        ; Line 2 is YAML
+			a=1~text: one~  two                     ; Line 2 is YAML
+			a=1~hosts: # two~- x~- y                ; Line 2 is YAML
+			a=1~b:~---~c: 1                         ; Line 3 is YAML
+			""")
+	void aMistakeInPropertiesIsFoundWithItsLine(String text, String reason) {
+		for (String saved : new String[] { text.replace("~", "\n"), "\ufeff" + text.replace("~", "\r\n") }) {
+			assertThat(PropertiesMistakes.find(saved).orElseThrow().reason()).startsWith(reason);
+		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "a=1~a = 1", "a=1~#---~a=2~!---~a=3", "a=x\\~  a=y~# a=z~! a=z", "max-wait=1~maxWait=2",
+			"  a=1~  b: 2~  c: |~  d:~  e=x\\~    f: y", "a=1~b: 2~  c=3", "a=1~  url:x~- = 1", "a=\\u12", "a=\\", "" })
+	void overridesAndOtherStylesOfPropertiesAreNoMistakes(String text) {
+		assertThat(PropertiesMistakes.find(text.replace("~", "\n"))).isEmpty();
 	}
 
 	@Test

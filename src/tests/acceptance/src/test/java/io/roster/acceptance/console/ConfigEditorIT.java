@@ -86,6 +86,16 @@ class ConfigEditorIT extends AbstractConfigConsole {
 	}
 
 	@Test
+	void aTextThatBeginsWithAnEscapedNameIsReadAsProperties() {
+		write("escaped", Map.of("m[a: b]", "x: y"));
+		try (ConsolePage console = edit("escaped")) {
+			review(console, text(console).inputValue().replace("y", "z"));
+			confirm(console);
+			assertThat(values("escaped")).isEqualTo(Map.of("m[a: b]", "x: z"));
+		}
+	}
+
+	@Test
 	void valuesThatNoFileOrRuleAllowsStayAsTheyAre() throws Exception {
 		Map<String, String> values = new HashMap<>(Map.of("spring.profiles", "dev", "spring.config.activate.on-profile",
 				"dev", "a[]", "1,2", "a[0]", "3", "secret", "{cipher}abc", "loop", "${loop}", "#odd..name", "x"));
