@@ -106,6 +106,18 @@ test('the pause between attempts doubles up to five seconds', async () => {
   }
 });
 
+test('the pause is short again after a stream has delivered an event', async () => {
+  for (const pause of [500, 1_000]) {
+    await refuse(503);
+    await advance(pause);
+  }
+  const { write, end } = await accept();
+  await write('data:1\n\n');
+  await end();
+  await advance(500);
+  assert.equal(requests.length, 4);
+});
+
 test('a role without the permission does not try again', async () => {
   await refuse(403);
   await advance(MINUTE);

@@ -143,6 +143,21 @@ test('the curve of the last hour follows joins and losses', () => {
   assert.deepEqual(instanceCountsByMinute('bikes'), [...Array(30).fill(3), ...Array(20).fill(1), ...Array(10).fill(2)]);
 });
 
+test('the curve shows an instance that has lived for less than a minute', () => {
+  sendActivity(activity('job', 'JOINED', { '10.0.0.1:8080': 1 }), lost('job', { '10.0.0.1:8080': 1 }));
+  assert.deepEqual(instanceCountsByMinute('job').slice(-3), [0, 1, 0]);
+});
+
+test('the totals of the locks change apart from their list, but not before it has arrived', () => {
+  const counts = { locks: 900, holders: 900, waiters: 4, tasks: 0 };
+  applyEvent('lock-counts', counts);
+  applyEvent('lock', queue('orders', 'anna', 0));
+  assert.equal(liveData.locks, null);
+  sendLocks(queue('orders', 'anna', 0));
+  applyEvent('lock-counts', counts);
+  assert.deepEqual(liveData.locks.counts, counts);
+});
+
 test('a lock is listed while it has a holder or a waiter', () => {
   const holders = () => liveData.locks.locks.map(({ name, holder }) => [name, holder]);
   sendLocks(queue('orders', 'anna', 0));

@@ -4,6 +4,7 @@ import { beforeEach, test } from 'node:test';
 import { setLanguage } from 'console/i18n.js';
 import { applyEvent } from 'console/model.js';
 import { findProblems, loadWarnings } from 'console/overview/attention.js';
+import { ensembleFindings } from 'console/shared/ensemble-findings.js';
 import { state } from 'console/store.js';
 import { advance, ago, HOUR, MINUTE, SECOND } from './support/clock.js';
 import * as events from './support/events.js';
@@ -180,6 +181,12 @@ test('calls: a failing service is reported once, an ejection only if most caller
   ]);
 });
 
+test('a caller that is cut off is a notice', () => {
+  sendCalls({ cutOff: [{ application: 'shop', instance: '10.0.0.9:8080', since: ago(3 * MINUTE) }] });
+  assert.deepEqual(tones(), [GREY]);
+  assert.match(texts()[0], /^shop 10\.0\.0\.9:8080 is cut off: for 3 min/);
+});
+
 test('a lock service that is gone is red, another failure is yellow, and none is no finding', () => {
   events.sendLockTrouble('unreachable', true);
   assert.deepEqual(tones(), [RED]);
@@ -244,6 +251,14 @@ test("the ensemble's findings are translated by their code, and an unknown one k
   assert.match(texts()[1], /^ZooKeeper 成员 zk2:2181 已停止.* 请查看它的日志/);
 });
 
+test('a certificate that expires soon is grey in the overview, and yellow on the page of the ensemble', () => {
+  const values = { subject: 'CN=zk1', place: 'zk1:2281', date: '2026-02-01' };
+  const findings = [{ code: 'certificate-expires', severity: 'notice', detail: 'It expires.', action: 'Renew it.', values }];
+  sendEnsemble({ findings });
+  assert.deepEqual(tones(), [GREY]);
+  assert.equal(ensembleFindings({ findings })[0].tone, YELLOW);
+});
+
 test('refused values are counted by the server, which lists only the first', () => {
   const refused = (key, deleted) => ({ application: 'pay', key, deleted, instances: 2, reason: 'not a number' });
   applyEvent('refusals', { count: 1, properties: [refused('fee', false)] });
@@ -257,6 +272,19 @@ test('instances that have started without stored values are named for the restar
   applyEvent('missed', { count: 1, applications: [pay] });
   assert.deepEqual(tones(), [YELLOW]);
   assert.match(texts()[0], /^pay: 5 instances have started .* for fee\. Restart a:1, b:1, c:1 and 2 more\.$/);
+});
+
+test('applications with missed values beyond the first three share a line', () => {
+  const applications = [...'abcde'].map((name) => ({ name, instanceCount: 1, instances: [], keyCount: 1, keys: ['fee'] }));
+  applyEvent('missed', { count: 30, applications });
+  assert.match(texts()[2], /^c: 1 instance has started .* Restart it\.$/);
+  assert.match(texts()[3], /^27 more applications .*: d, e, and 25 more$/);
+});
+
+test('a replica that cannot reach instances with a health check is yellow', async () => {
+  await loadAs('viewer', { checks: { unreachable: [{ replica: 'registry-1', instances: 2, example: '10.0.0.1:8080' }] } });
+  assert.deepEqual(tones(), [YELLOW]);
+  assert.match(texts()[0], /^The replica registry-1 cannot reach 2 instances .* such as 10\.0\.0\.1:8080/);
 });
 
 test('a limit is not rounded up to 100%, and stays when the next request fails', async () => {
