@@ -1,9 +1,5 @@
 package io.roster.fencing;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -12,13 +8,13 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 
 import io.roster.fencing.dialect.Dialect;
 import io.roster.fencing.dialect.ReadLock;
+import io.roster.fencing.dialect.Trait;
 
 /**
  * Checks fencing tokens in a table of its own. Use it for resources that have no row for
@@ -86,7 +82,7 @@ public final class FencingGuard {
 	 * @return SQL for H2, HSQLDB and PostgreSQL
 	 */
 	public static String ddl() {
-		return readScript("schema.sql");
+		return Dialect.STANDARD.ddl();
 	}
 
 	/**
@@ -100,21 +96,7 @@ public final class FencingGuard {
 	 * @throws SQLException if the database reports an error
 	 */
 	public static String ddl(Connection connection) throws SQLException {
-		Dialect dialect = Dialect.of(connection);
-		String script = readScript(dialect.script());
-		if (dialect.rejectsFinalSemicolon()) {
-			return script.substring(0, script.lastIndexOf(';'));
-		}
-		return script;
-	}
-
-	private static String readScript(String name) {
-		try (InputStream script = Objects.requireNonNull(FencingGuard.class.getResourceAsStream(name))) {
-			return new String(script.readAllBytes(), StandardCharsets.UTF_8);
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
+		return Dialect.of(connection).ddl();
 	}
 
 	/**
@@ -142,14 +124,11 @@ public final class FencingGuard {
 	 */
 	public void check(Connection connection, String resource, long token) throws SQLException {
 		TokenColumn tokens = tokens(connection);
-		if (FLOOR_KEY.equals(resource) || (tokens.dialect().ignoresTrailingSpaces() && hasOnlySpaces(resource))) {
+		boolean ignoresSpaces = tokens.dialect().has(Trait.IGNORES_TRAILING_SPACES);
+		if (FLOOR_KEY.equals(resource) || (ignoresSpaces && resource.matches(" +"))) {
 			throw new IllegalArgumentException("the name of the resource must not be empty");
 		}
 		checkAndRaise(connection, tokens, resource, token);
-	}
-
-	private static boolean hasOnlySpaces(String name) {
-		return name.chars().allMatch((character) -> character == ' ');
 	}
 
 	private TokenColumn tokens(Connection connection) throws SQLException {
@@ -159,9 +138,8 @@ public final class FencingGuard {
 
 	private void checkAndRaise(Connection connection, TokenColumn tokens, String resource, long token)
 			throws SQLException {
-		if (tokens.dialect() == Dialect.MYSQL) {
-			MySqlDialect.raise(connection, this.table, resource, token);
-			rejectStaleToken(connection, tokens, resource, token, MySqlDialect.ignoringSnapshot(connection));
+		if (tryUpsert(connection, tokens.dialect(), resource, token)) {
+			rejectStaleToken(connection, tokens, resource, token);
 			return;
 		}
 		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
@@ -169,7 +147,7 @@ public final class FencingGuard {
 				return;
 			}
 			if (tryInsert(connection, tokens.dialect(), resource, token)) {
-				rejectStaleToken(connection, tokens, resource, token, tokens.dialect().shareLock());
+				rejectStaleToken(connection, tokens, resource, token);
 				return;
 			}
 		}
@@ -193,11 +171,10 @@ public final class FencingGuard {
 	 */
 	public void requireCurrentSnapshot(Connection connection, String resource) throws SQLException {
 		TokenColumn tokens = tokens(connection);
-		if (tokens.dialect() == Dialect.MYSQL) {
-			// Locks the row and leaves it unchanged, so a plain read shows the snapshot.
-			MySqlDialect.raise(connection, this.table, resource, 0);
+		// Locks the row and leaves it unchanged, so a plain read shows the snapshot.
+		if (tryUpsert(connection, tokens.dialect(), resource, 0)) {
 			OptionalLong snapshotToken = lastToken(connection, resource);
-			OptionalLong currentToken = tokens.read(connection, resource, Dialect.MYSQL.shareLock());
+			OptionalLong currentToken = tokens.read(connection, resource, tokens.dialect().shareLock());
 			if (!snapshotToken.equals(currentToken)) {
 				throw new SQLTransactionRollbackException(resource + " was written after the snapshot", "40001");
 			}
@@ -209,15 +186,15 @@ public final class FencingGuard {
 	 * unnoticed. If the table has no floor yet, the opposite order would also take a gap
 	 * lock in MySQL, and two first writes would deadlock.
 	 */
-	private void rejectStaleToken(Connection connection, TokenColumn tokens, String resource, long token,
-			ReadLock floorLock) throws SQLException {
+	private void rejectStaleToken(Connection connection, TokenColumn tokens, String resource, long token)
+			throws SQLException {
 		// With a single query for both keys, MySQL would scan a small table and lock all
 		// of its rows.
 		long last = tokens.read(connection, resource, tokens.dialect().shareLock()).orElse(0);
 		if (last > token) {
 			throw new StaleTokenException(resource, token, last);
 		}
-		long floor = tokens.read(connection, FLOOR_KEY, floorLock).orElse(0);
+		long floor = tokens.read(connection, FLOOR_KEY, tokens.dialect().floorLock(connection)).orElse(0);
 		if (floor > token) {
 			throw StaleTokenException.writeBelowFloor(resource, token, floor);
 		}
@@ -248,26 +225,16 @@ public final class FencingGuard {
 	public int removeBelow(Connection connection, long token) throws SQLException {
 		TokenColumn tokens = tokens(connection);
 		Dialect dialect = tokens.dialect();
-		boolean isMySql = dialect == Dialect.MYSQL;
-		if (isMySql) {
-			// Locks the floor before the first read. With snapshot isolation, MariaDB
-			// would otherwise report a conflict with each writer that commits meanwhile.
-			MySqlDialect.raise(connection, this.table, FLOOR_KEY, 0);
-		}
-		else if (dialect == Dialect.SQLITE) {
-			// Changes nothing. After a read, SQLite would not wait for another writer.
+		// Changes no token. A read must not come first, or this transaction could fail
+		// because of each writer that commits meanwhile.
+		if (dialect.has(Trait.WAITS_ONLY_BEFORE_READING) && !tryUpsert(connection, dialect, FLOOR_KEY, 0)) {
 			tokens.raise(connection, FLOOR_KEY, 0);
 		}
 		try (Statement statement = connection.createStatement()) {
 			requireAccepted(statement, token);
-			requireEmptyStrings(statement, dialect);
+			dialect.requireEmptyStrings(statement);
 			raiseFloor(connection, tokens, token);
-			if (isMySql && MySqlDialect.isKeyedByResource(statement, this.table)) {
-				// A writer locks its row, and then waits for the floor. Waiting for that
-				// row would be a deadlock.
-				return MySqlDialect.deleteUnlockedRows(statement, this.table, token);
-			}
-			return statement.executeUpdate("delete from " + this.table + " where last_token < " + token);
+			return dialect.deleteBelow(statement, this.table, token);
 		}
 		catch (SQLException ex) {
 			throw dialect.translate(ex);
@@ -278,26 +245,6 @@ public final class FencingGuard {
 		try (ResultSet greatest = statement.executeQuery("select max(last_token) from " + this.table)) {
 			if (!greatest.next() || greatest.getLong(1) < token) {
 				throw new IllegalArgumentException("no resource has accepted the token " + token + " or a greater one");
-			}
-		}
-	}
-
-	private static void requireEmptyStrings(Statement statement, Dialect dialect) throws SQLException {
-		if (dialect == Dialect.ORACLE) {
-			throw new SQLFeatureNotSupportedException(
-					"removeBelow stores its token under an empty name, which Oracle treats as null: keep the rows",
-					"0A000");
-		}
-		if (dialect == Dialect.HSQLDB || dialect == Dialect.DERBY) {
-			// Both have empty strings, and reject a query without a table.
-			return;
-		}
-		try (ResultSet empty = statement.executeQuery("select ''")) {
-			if (empty.next() && empty.getString(1) == null) {
-				throw new SQLFeatureNotSupportedException(
-						"removeBelow stores its token under an empty name, which this "
-								+ "database treats as null (as H2 does with MODE=Oracle): use another mode, or keep the rows",
-						"0A000");
 			}
 		}
 	}
@@ -325,57 +272,64 @@ public final class FencingGuard {
 	}
 
 	/**
+	 * Locks a row and raises its token, or inserts the row. Returns {@code false}, and
+	 * does nothing, if the dialect has no statement for this.
+	 */
+	private boolean tryUpsert(Connection connection, Dialect dialect, String resource, long token) throws SQLException {
+		Optional<String> clause = dialect.upsertClause();
+		if (clause.isEmpty()) {
+			return false;
+		}
+		FencingTokens.requireNonNegative(token);
+		FencedRow.requireTransaction(connection);
+		try {
+			insert(connection, dialect, clause.get(), resource, token, token);
+			return true;
+		}
+		catch (SQLException ex) {
+			throw dialect.translate(ex);
+		}
+	}
+
+	/**
 	 * Returns {@code false} if another transaction has already inserted the row. In
 	 * PostgreSQL and its relatives, a failed insert would end the whole transaction.
 	 */
 	private boolean tryInsert(Connection connection, Dialect dialect, String resource, long token) throws SQLException {
 		Optional<Savepoint> before = trySavepoint(connection);
-		if (before.isEmpty() && connection.getMetaData().getDatabaseProductName().equals("PostgreSQL")) {
+		if (before.isEmpty() && dialect.skipDuplicateClause().isPresent()) {
 			// Only a fallback, because tables with rules or deferrable keys reject it.
-			return insert(connection, dialect, resource, token, " on conflict do nothing");
+			return insert(connection, dialect, dialect.skipDuplicateClause().get(), resource, token);
 		}
 		try {
-			insert(connection, dialect, resource, token, "");
+			insert(connection, dialect, "", resource, token);
 		}
 		catch (SQLException ex) {
-			undoInsert(connection, dialect, before, ex);
-			if (isDuplicateKey(ex)) {
+			boolean canContinue = undoInsert(connection, dialect, before, ex);
+			if (!UNIQUE_VIOLATIONS.contains(String.valueOf(ex.getSQLState()))) {
+				throw dialect.translate(ex);
+			}
+			if (canContinue) {
 				return false;
 			}
-			throw dialect.translate(ex);
+			throw new SQLTransactionRollbackException(
+					"another transaction has inserted the same row: roll back, and repeat the whole transaction",
+					"40001", ex);
 		}
-		if (before.isPresent() && dialect.releasesSavepoints()) {
+		if (before.isPresent() && !dialect.has(Trait.NO_SAVEPOINT_RELEASE)) {
 			connection.releaseSavepoint(before.get());
 		}
 		return true;
 	}
 
-	/**
-	 * Returns only if the transaction can continue. Where a duplicate key may end the
-	 * transaction, the guard needs a savepoint, and asks whether a transaction is open.
-	 * SQL Server's driver also returns to a savepoint without one.
-	 */
-	private static void undoInsert(Connection connection, Dialect dialect, Optional<Savepoint> before,
-			SQLException failure) throws SQLException {
-		if (before.isPresent()) {
-			try {
+	/** Returns whether the transaction can continue. */
+	private static boolean undoInsert(Connection connection, Dialect dialect, Optional<Savepoint> before,
+			SQLException failure) {
+		try {
+			if (before.isPresent()) {
 				connection.rollback(before.get());
 			}
-			catch (SQLException ex) {
-				failure.addSuppressed(ex);
-				throw endOfTransaction(dialect, failure);
-			}
-		}
-		if (dialect.mayRollBackOnDuplicateKey() && (before.isEmpty() || !hasOpenTransaction(connection, failure))) {
-			throw endOfTransaction(dialect, failure);
-		}
-	}
-
-	/** A query without a table begins no transaction in SQL Server. */
-	private static boolean hasOpenTransaction(Connection connection, SQLException failure) {
-		try (PreparedStatement query = connection.prepareStatement("select @@trancount");
-				ResultSet count = query.executeQuery()) {
-			return count.next() && count.getInt(1) > 0;
+			return dialect.survivesFailedInsert(connection, before.isPresent());
 		}
 		catch (SQLException ex) {
 			failure.addSuppressed(ex);
@@ -383,25 +337,14 @@ public final class FencingGuard {
 		}
 	}
 
-	private static SQLException endOfTransaction(Dialect dialect, SQLException failure) {
-		if (isDuplicateKey(failure)) {
-			return new SQLTransactionRollbackException(
-					"another transaction has inserted the same row: roll back, and repeat the whole transaction",
-					"40001", failure);
-		}
-		return dialect.translate(failure);
-	}
-
-	private static boolean isDuplicateKey(SQLException ex) {
-		return UNIQUE_VIOLATIONS.contains(String.valueOf(ex.getSQLState()));
-	}
-
-	private boolean insert(Connection connection, Dialect dialect, String resource, long token, String clause)
+	private boolean insert(Connection connection, Dialect dialect, String clause, String resource, long... tokens)
 			throws SQLException {
 		try (PreparedStatement insert = connection.prepareStatement("insert into " + this.table + " ("
 				+ dialect.resourceColumn() + ", last_token) values (?, ?)" + clause)) {
 			insert.setString(1, resource);
-			insert.setLong(2, token);
+			for (int i = 0; i < tokens.length; i++) {
+				insert.setLong(2 + i, tokens[i]);
+			}
 			return insert.executeUpdate() > 0;
 		}
 	}

@@ -58,10 +58,7 @@ record TokenColumn(Dialect dialect, String table, String keyColumn, String token
 				+ " from " + this.table + lock.tableHint() + " where " + this.keyColumn + " = ?" + lock.clause())) {
 			select.setObject(1, key);
 			try (ResultSet rows = select.executeQuery()) {
-				if (!rows.next()) {
-					return OptionalLong.empty();
-				}
-				return OptionalLong.of(rows.getLong(1));
+				return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
 			}
 		}
 		catch (SQLException ex) {

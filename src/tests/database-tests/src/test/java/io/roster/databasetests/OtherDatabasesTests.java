@@ -23,6 +23,7 @@ import io.roster.fencing.FencedRow;
 import io.roster.fencing.FencingGuard;
 import io.roster.fencing.StaleTokenException;
 import io.roster.fencing.dialect.Dialect;
+import io.roster.fencing.dialect.Trait;
 import io.roster.locks.spring.WithLock;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
@@ -139,7 +140,7 @@ class OtherDatabasesTests {
 		for (String name : List.of("code-ab", "code-AB", "code-\u00e1b", "\u9501".repeat(255), "\u9502".repeat(255))) {
 			assertThat(commits(guarding(name), --token)).as(name).isTrue();
 		}
-		if (dialect().ignoresTrailingSpaces()) {
+		if (dialect().has(Trait.IGNORES_TRAILING_SPACES)) {
 			assertThat(commits(guarding("code-ab "), 1)).isFalse();
 			assertThatIllegalArgumentException().isThrownBy(() -> commits(guarding(" "), 500));
 		}

@@ -1,56 +1,198 @@
 package io.roster.fencing.dialect;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
+import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
-import java.util.Set;
+import java.sql.Statement;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 
-/** The names, locks and error codes in which databases differ. */
+/**
+ * The differences between databases. Each constant has the product names, the script, the
+ * locks, the errors and the traits of its database, and overrides the statements that
+ * differ.
+ */
+@SuppressWarnings("ImmutableEnumChecker") // Immutable lists, records and functions.
 public enum Dialect {
 
-	/** H2, PostgreSQL, and every database that has no constant of its own. */
-	STANDARD("schema.sql"),
+	/** H2, and every database that has no constant of its own. */
+	STANDARD(List.of(), "schema.sql", ReadLock.FOR_UPDATE, ReadLock.NONE, Errors.COMMON),
 
-	/** MySQL and MariaDB. */
-	MYSQL("schema-mysql.sql"),
+	POSTGRESQL(List.of("PostgreSQL"), "schema.sql", ReadLock.FOR_UPDATE, ReadLock.NONE, Errors.COMMON) {
+		@Override
+		public Optional<String> skipDuplicateClause() {
+			return Optional.of(" on conflict do nothing");
+		}
 
-	ORACLE("schema-oracle.sql"),
+		/** Asks, because PostgreSQL would log each rejected write as an error. */
+		@Override
+		public boolean isKnownReadOnly(Connection connection) {
+			try (Statement statement = connection.createStatement();
+					ResultSet setting = statement.executeQuery("show transaction_read_only")) {
+				return setting.next() && "on".equals(setting.getString(1));
+			}
+			catch (SQLException ex) {
+				// A firewall for SQL may reject the query.
+				return false;
+			}
+		}
+	},
 
-	SQL_SERVER("schema-sqlserver.sql"),
+	MYSQL(List.of("MySQL", "MariaDB"), "schema-mysql.sql", ReadLock.FOR_UPDATE,
+			new ReadLock("", "", " lock in share mode"), Errors.COMMON, Trait.WAITS_ONLY_BEFORE_READING) {
 
-	SQLITE("schema-sqlite.sql"),
+		private static final int SYNTAX_ERROR = 1064;
 
-	HSQLDB("schema.sql"),
+		/**
+		 * A plain update of a missing row would take a gap lock, so two first writes in
+		 * the same gap would deadlock. An insert locks only its own row.
+		 */
+		@Override
+		public Optional<String> upsertClause() {
+			return Optional.of(" on duplicate key update last_token = greatest(last_token, ?)");
+		}
 
-	DERBY("schema-derby.sql");
+		/**
+		 * The prefix affects only its own statement, and only MariaDB from the version in
+		 * the comment on.
+		 */
+		@Override
+		public ReadLock floorLock(Connection connection) throws SQLException {
+			// MySQL's driver reports MariaDB 10.11 as the version "5.5.5-10.11".
+			String version = connection.getMetaData().getDatabaseProductVersion().replace("5.5.5-", "");
+			// Each long-term series of MariaDB got the variable in a patch release.
+			String since = "110402";
+			if (version.startsWith("10.6.")) {
+				since = "100618";
+			}
+			else if (version.startsWith("10.11.")) {
+				since = "101108";
+			}
+			String prefix = "/*M!" + since + " set statement innodb_snapshot_isolation = off for */ ";
+			return new ReadLock(prefix, "", shareLock().clause());
+		}
 
-	private static final String SERIALIZATION_FAILURE = "40001";
+		/**
+		 * Skips locked rows, because a writer locks its row and then waits for the floor.
+		 * The limit makes the server run the inner query on its own. The join order and
+		 * the index keep the outer query from scanning the rows that the inner one has
+		 * skipped.
+		 */
+		@Override
+		public int deleteBelow(Statement statement, String table, long token) throws SQLException {
+			if (!isKeyedByResource(statement, table)) {
+				return super.deleteBelow(statement, table, token);
+			}
+			try {
+				return statement
+					.executeUpdate("delete " + table + " from (select resource from " + table + " where last_token < "
+							+ token + " limit " + Long.MAX_VALUE + " for update skip locked) unlocked straight_join "
+							+ table + " force index (primary) on " + table + ".resource = unlocked.resource");
+			}
+			catch (SQLException ex) {
+				if (ex.getErrorCode() != SYNTAX_ERROR) {
+					throw ex;
+				}
+				// The server is older than MySQL 8.0 or MariaDB 10.6. Druid's firewall
+				// would reject a comment that hides "skip locked" from it.
+				return super.deleteBelow(statement, table, token);
+			}
+		}
 
-	/** The SQLSTATEs of PostgreSQL, of MySQL and MariaDB, and of H2, which has three. */
-	private static final Set<String> MISSING_TABLE = Set.of("42P01", "42S02", "42S03", "42S04");
+		private boolean isKeyedByResource(Statement statement, String table) throws SQLException {
+			try (ResultSet key = statement.executeQuery("show index from " + table
+					+ " where key_name = 'PRIMARY' and seq_in_index = 1 and column_name = 'resource'")) {
+				return key.next();
+			}
+		}
+	},
 
-	/** {@code ER_CHECKREAD}, which has only the general SQLSTATE HY000. */
-	private static final int MARIADB_RECORD_CHANGED = 1020;
+	/** The conflicts are a deadlock (60) and "cannot serialize access" (8177). */
+	ORACLE(List.of("Oracle"), "schema-oracle.sql", ReadLock.FOR_UPDATE, ReadLock.NONE,
+			new Errors(Errors.code(942), Errors.code(60, 8177), Errors.NEVER), Trait.NO_FINAL_SEMICOLON,
+			Trait.NO_SAVEPOINT_RELEASE) {
+		/** The name is a reserved word. */
+		@Override
+		public String resourceColumn() {
+			return "\"RESOURCE\"";
+		}
 
-	private static final int MYSQL_DEADLOCK = 1213;
+		@Override
+		public void requireEmptyStrings(Statement statement) throws SQLException {
+			throw new SQLFeatureNotSupportedException(
+					"removeBelow stores its token under an empty name, which Oracle treats as null: keep the rows",
+					"0A000");
+		}
+	},
 
-	private static final int ORACLE_DEADLOCK = 60;
+	/** The conflict is an update of a row that is newer than the snapshot (3960). */
+	SQL_SERVER(List.of("Microsoft SQL Server"), "schema-sqlserver.sql",
+			new ReadLock("", " with (updlock, rowlock)", ""), new ReadLock("", " with (holdlock, rowlock)", ""),
+			new Errors(Errors.code(208), Errors.code(3960), Errors.ROLLBACK_STATE), Trait.NO_SAVEPOINT_RELEASE,
+			Trait.IGNORES_TRAILING_SPACES) {
+		/**
+		 * With {@code XACT_ABORT}, a duplicate key ends the transaction, and the driver
+		 * still returns to a savepoint. A query without a table begins no transaction.
+		 */
+		@Override
+		public boolean survivesFailedInsert(Connection connection, boolean hadSavepoint) throws SQLException {
+			if (!hadSavepoint) {
+				return false;
+			}
+			try (PreparedStatement query = connection.prepareStatement("select @@trancount");
+					ResultSet count = query.executeQuery()) {
+				return count.next() && count.getInt(1) > 0;
+			}
+		}
+	},
 
-	private static final int ORACLE_MISSING_TABLE = 942;
+	/**
+	 * A missing table has neither a SQLSTATE nor a code. The conflict is
+	 * {@code SQLITE_BUSY} (5).
+	 */
+	SQLITE(List.of("SQLite"), "schema-sqlite.sql", ReadLock.NONE, ReadLock.NONE,
+			new Errors((ex) -> String.valueOf(ex.getMessage()).contains("no such table"), Errors.code(5), Errors.NEVER),
+			Trait.WAITS_ONLY_BEFORE_READING),
 
-	private static final int ORACLE_CANNOT_SERIALIZE = 8177;
+	/** Here, {@code for update} takes no lock, and only makes a cursor updatable. */
+	HSQLDB(List.of("HSQL Database Engine"), "schema.sql", ReadLock.NONE, ReadLock.NONE,
+			new Errors(Errors.state("42501"), Errors.NEVER, Errors.ROLLBACK_STATE), Trait.NO_QUERY_WITHOUT_TABLE,
+			Trait.IGNORES_TRAILING_SPACES),
 
-	private static final int SQL_SERVER_MISSING_TABLE = 208;
+	/** Here, {@code for update} takes no lock, and only makes a cursor updatable. */
+	DERBY(List.of("Apache Derby"), "schema-derby.sql", ReadLock.NONE, ReadLock.NONE,
+			new Errors(Errors.state("42X05"), Errors.NEVER, Errors.ROLLBACK_STATE), Trait.NO_QUERY_WITHOUT_TABLE,
+			Trait.IGNORES_TRAILING_SPACES, Trait.NO_FINAL_SEMICOLON);
 
-	private static final int SQL_SERVER_UPDATE_CONFLICT = 3960;
-
-	private static final int SQLITE_BUSY = 5;
+	private final List<String> products;
 
 	private final String script;
 
-	Dialect(String script) {
+	private final ReadLock updateLock;
+
+	private final ReadLock shareLock;
+
+	private final Errors errors;
+
+	private final List<Trait> traits;
+
+	Dialect(List<String> products, String script, ReadLock updateLock, ReadLock shareLock, Errors errors,
+			Trait... traits) {
+		this.products = products;
 		this.script = script;
+		this.updateLock = updateLock;
+		this.shareLock = shareLock;
+		this.errors = errors;
+		this.traits = List.of(traits);
 	}
 
 	/** Returns the dialect of a connection. Asks only the driver, and runs no query. */
@@ -58,18 +200,17 @@ public enum Dialect {
 		// The mock of a connection in an application's test has no metadata, or no name.
 		DatabaseMetaData metadata = connection.getMetaData();
 		String product = (metadata != null) ? metadata.getDatabaseProductName() : null;
-		if (product == null) {
-			return STANDARD;
+		for (Dialect dialect : values()) {
+			if (product != null && dialect.products.contains(product)) {
+				return dialect;
+			}
 		}
-		return switch (product) {
-			case "MySQL", "MariaDB" -> MYSQL;
-			case "Oracle" -> ORACLE;
-			case "Microsoft SQL Server" -> SQL_SERVER;
-			case "SQLite" -> SQLITE;
-			case "HSQL Database Engine" -> HSQLDB;
-			case "Apache Derby" -> DERBY;
-			default -> STANDARD;
-		};
+		return STANDARD;
+	}
+
+	/** Returns whether the database has a trait. */
+	public boolean has(Trait trait) {
+		return this.traits.contains(trait);
 	}
 
 	/** Returns the file name of the script that creates the guard's table. */
@@ -77,27 +218,28 @@ public enum Dialect {
 		return this.script;
 	}
 
-	/** Returns whether a statement fails in JDBC if it ends with a semicolon. */
-	public boolean rejectsFinalSemicolon() {
-		return this == ORACLE || this == DERBY;
+	/** Returns the script as a statement for JDBC. */
+	public String ddl() {
+		try (InputStream file = Dialect.class.getResourceAsStream("/io/roster/fencing/" + this.script)) {
+			String ddl = new String(Objects.requireNonNull(file).readAllBytes(), StandardCharsets.UTF_8);
+			return has(Trait.NO_FINAL_SEMICOLON) ? ddl.substring(0, ddl.lastIndexOf(';')) : ddl;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
-	/** Returns the key column of the guard's table. Its name is reserved in Oracle. */
+	/** Returns the key column of the guard's table. */
 	public String resourceColumn() {
-		return (this == ORACLE) ? "\"RESOURCE\"" : "resource";
+		return "resource";
 	}
 
 	/**
 	 * Returns the lock that keeps other writers from a row until the transaction ends, or
-	 * {@link ReadLock#NONE} if only a write does so. SQLite has no such lock, and in
-	 * HSQLDB and Derby, {@code for update} only makes a cursor updatable.
+	 * {@link ReadLock#NONE} if only a write does so.
 	 */
 	public ReadLock updateLock() {
-		return switch (this) {
-			case STANDARD, MYSQL, ORACLE -> ReadLock.ofClause("for update");
-			case SQL_SERVER -> ReadLock.ofHint("with (updlock, rowlock)");
-			case SQLITE, HSQLDB, DERBY -> ReadLock.NONE;
-		};
+		return this.updateLock;
 	}
 
 	/**
@@ -105,43 +247,69 @@ public enum Dialect {
 	 * transaction.
 	 */
 	public ReadLock shareLock() {
-		return switch (this) {
-			case MYSQL -> ReadLock.ofClause("lock in share mode");
-			case SQL_SERVER -> ReadLock.ofHint("with (holdlock, rowlock)");
-			default -> ReadLock.NONE;
-		};
+		return this.shareLock;
 	}
 
-	/** Returns whether the driver implements {@link Connection#releaseSavepoint}. */
-	public boolean releasesSavepoints() {
-		return this != ORACLE && this != SQL_SERVER;
+	/** Returns the shared lock that also accepts a floor newer than the snapshot. */
+	public ReadLock floorLock(Connection connection) throws SQLException {
+		return this.shareLock;
 	}
 
 	/**
-	 * Returns whether a duplicate key can roll back the whole transaction, as with SQL
-	 * Server's {@code XACT_ABORT}.
+	 * Returns the clause with which an insert raises the token of an existing row, even
+	 * if that row is newer than the snapshot. Its parameter is the token. Empty if the
+	 * guard updates first, and inserts only a missing row.
 	 */
-	public boolean mayRollBackOnDuplicateKey() {
-		return this == SQL_SERVER;
+	public Optional<String> upsertClause() {
+		return Optional.empty();
 	}
 
-	/** Returns whether two strings are equal if they differ only in trailing spaces. */
-	public boolean ignoresTrailingSpaces() {
-		return this == SQL_SERVER || this == HSQLDB || this == DERBY;
+	/**
+	 * Returns the clause with which an insert skips an existing row. Empty if an insert
+	 * can fail without a savepoint.
+	 */
+	public Optional<String> skipDuplicateClause() {
+		return Optional.empty();
+	}
+
+	/**
+	 * Returns whether the transaction continues after a failed insert. The caller has
+	 * rolled back to its savepoint, if it had one.
+	 */
+	public boolean survivesFailedInsert(Connection connection, boolean hadSavepoint) throws SQLException {
+		return true;
+	}
+
+	/**
+	 * Returns whether the transaction is known to be read-only without trying a write.
+	 */
+	public boolean isKnownReadOnly(Connection connection) {
+		return false;
+	}
+
+	/** Throws an exception if the database treats an empty string as null. */
+	public void requireEmptyStrings(Statement statement) throws SQLException {
+		if (has(Trait.NO_QUERY_WITHOUT_TABLE)) {
+			// These databases have empty strings.
+			return;
+		}
+		try (ResultSet empty = statement.executeQuery("select ''")) {
+			if (empty.next() && empty.getString(1) == null) {
+				throw new SQLFeatureNotSupportedException("removeBelow stores its token under an empty name, which "
+						+ "this database treats as null (as H2 does with MODE=Oracle): use another mode, or keep the rows",
+						"0A000");
+			}
+		}
+	}
+
+	/** Deletes the rows with lower tokens, and returns their number. */
+	public int deleteBelow(Statement statement, String table, long token) throws SQLException {
+		return statement.executeUpdate("delete from " + table + " where last_token < " + token);
 	}
 
 	/** Returns whether an error means that a table does not exist. */
 	public boolean isMissingTable(SQLException ex) {
-		String state = String.valueOf(ex.getSQLState());
-		return switch (this) {
-			case STANDARD, MYSQL -> MISSING_TABLE.contains(state);
-			case ORACLE -> ex.getErrorCode() == ORACLE_MISSING_TABLE;
-			case SQL_SERVER -> ex.getErrorCode() == SQL_SERVER_MISSING_TABLE;
-			// SQLite has neither a SQLSTATE nor a code for this error.
-			case SQLITE -> String.valueOf(ex.getMessage()).contains("no such table");
-			case HSQLDB -> state.equals("42501");
-			case DERBY -> state.equals("42X05");
-		};
+		return this.errors.missingTable().test(ex);
 	}
 
 	/**
@@ -149,14 +317,7 @@ public enum Dialect {
 	 * rolled back and silently begins a new transaction.
 	 */
 	public boolean hasRolledBack(SQLException ex) {
-		String state = String.valueOf(ex.getSQLState());
-		int code = ex.getErrorCode();
-		return switch (this) {
-			case STANDARD, MYSQL ->
-				state.equals(SERIALIZATION_FAILURE) && (code == MARIADB_RECORD_CHANGED || code == MYSQL_DEADLOCK);
-			case SQL_SERVER, HSQLDB, DERBY -> state.startsWith("40");
-			case ORACLE, SQLITE -> false;
-		};
+		return this.errors.rollback().test(ex);
 	}
 
 	/**
@@ -164,22 +325,14 @@ public enum Dialect {
 	 * SQLSTATE 40001, and any other exception unchanged.
 	 */
 	public SQLException translate(SQLException ex) {
-		int code = ex.getErrorCode();
-		boolean isConflict = switch (this) {
-			case STANDARD, MYSQL -> code == MARIADB_RECORD_CHANGED && "HY000".equals(ex.getSQLState());
-			case ORACLE -> code == ORACLE_CANNOT_SERIALIZE || code == ORACLE_DEADLOCK;
-			case SQL_SERVER -> code == SQL_SERVER_UPDATE_CONFLICT;
-			case SQLITE -> code == SQLITE_BUSY;
-			case HSQLDB, DERBY -> false;
-		};
-		if (!isConflict || SERIALIZATION_FAILURE.equals(ex.getSQLState())) {
+		if (!this.errors.conflict().test(ex) || Errors.SERIALIZATION_FAILURE.equals(ex.getSQLState())) {
 			return ex;
 		}
-		String problem = (code == MARIADB_RECORD_CHANGED) ? "a row was written after the snapshot"
+		String problem = (ex.getErrorCode() == Errors.MARIADB_RECORD_CHANGED) ? "a row was written after the snapshot"
 				: "the transaction is in conflict with another one";
 		return new SQLTransactionRollbackException(
 				problem + ": roll back, and repeat the whole transaction (" + ex.getMessage() + ")",
-				SERIALIZATION_FAILURE, code, ex);
+				Errors.SERIALIZATION_FAILURE, ex.getErrorCode(), ex);
 	}
 
 }

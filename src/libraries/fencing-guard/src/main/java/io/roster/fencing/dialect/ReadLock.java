@@ -12,12 +12,6 @@ public record ReadLock(String prefix, String tableHint, String clause) {
 	/** A plain query. */
 	public static final ReadLock NONE = new ReadLock("", "", "");
 
-	static ReadLock ofHint(String hint) {
-		return new ReadLock("", " " + hint, "");
-	}
-
-	static ReadLock ofClause(String clause) {
-		return new ReadLock("", "", " " + clause);
-	}
+	static final ReadLock FOR_UPDATE = new ReadLock("", "", " for update");
 
 }

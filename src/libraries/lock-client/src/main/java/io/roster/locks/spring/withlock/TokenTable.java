@@ -2,7 +2,6 @@ package io.roster.locks.spring.withlock;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;
-import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Savepoint;
 import java.sql.Statement;
@@ -28,10 +27,11 @@ record TokenTable(@Nullable String url, @Nullable String user, @Nullable String 
 	 * Tries a statement that matches no row, so it neither waits nor changes anything.
 	 */
 	static boolean rejectsWrites(Connection connection) throws SQLException {
-		if (isReadOnlyInPostgreSql(connection)) {
+		Dialect dialect = Dialect.of(connection);
+		if (dialect.isKnownReadOnly(connection)) {
 			return true;
 		}
-		String resource = Dialect.of(connection).resourceColumn();
+		String resource = dialect.resourceColumn();
 		Savepoint before = null;
 		try (Statement statement = connection.createStatement()) {
 			before = connection.setSavepoint();
@@ -43,21 +43,6 @@ record TokenTable(@Nullable String url, @Nullable String user, @Nullable String 
 				connection.rollback(before);
 			}
 			return true;
-		}
-	}
-
-	/** PostgreSQL would log each rejected statement as an error. */
-	private static boolean isReadOnlyInPostgreSql(Connection connection) throws SQLException {
-		if (!"PostgreSQL".equals(connection.getMetaData().getDatabaseProductName())) {
-			return false;
-		}
-		try (Statement statement = connection.createStatement();
-				ResultSet setting = statement.executeQuery("show transaction_read_only")) {
-			return setting.next() && "on".equals(setting.getString(1));
-		}
-		catch (SQLException ex) {
-			// A firewall for SQL may reject the query.
-			return false;
 		}
 	}
 

@@ -59,7 +59,8 @@ final class UnfencedSnapshots {
 
 	/**
 	 * Executes a statement that changes nothing and is allowed only before the
-	 * transaction's first query.
+	 * transaction's first query. The statements are not in {@code Dialect}, because an
+	 * application without fenced methods need not have {@code roster-fencing-guard}.
 	 */
 	private static void requireNoSnapshot(Connection connection, LockedMethod method) {
 		try (Statement statement = connection.createStatement()) {
