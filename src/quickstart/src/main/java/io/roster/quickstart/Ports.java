@@ -33,8 +33,6 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 
 	static final int MEMBERS = 3;
 
-	private static final int HIGHEST_PORT = 65_535;
-
 	/**
 	 * The start of the range from which free ports are chosen. The range lies below the
 	 * ephemeral ports that systems use for outgoing connections.
@@ -45,16 +43,11 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 
 	/**
 	 * Returns the default ports, shifted by the given offset.
-	 * @throws UsageException if a resulting port is out of range
 	 */
 	static Ports standard(int bikesvcs, int offset) {
-		Ports ports = new Ports(consecutivePorts(2181 + offset, MEMBERS), consecutivePorts(2888 + offset, MEMBERS),
+		return new Ports(consecutivePorts(2181 + offset, MEMBERS), consecutivePorts(2888 + offset, MEMBERS),
 				consecutivePorts(3888 + offset, MEMBERS), 8760 + offset, 8770 + offset, 8780 + offset,
 				consecutivePorts(8790 + offset, bikesvcs));
-		if (ports.all().stream().anyMatch((port) -> port < 1 || port > HIGHEST_PORT)) {
-			throw new UsageException("--port-offset " + offset + " leads to ports outside of 1 to " + HIGHEST_PORT);
-		}
-		return ports;
 	}
 
 	/**

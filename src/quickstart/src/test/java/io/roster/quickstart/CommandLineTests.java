@@ -60,7 +60,7 @@ class CommandLineTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "start", "member", "member start", "member start 4", "member start 0", "member start x",
 			"member restart 1", "--dir", "--bikesvc 0", "--bikesvc 10", "--bikesvc two", "--port-offset -1",
-			"--unknown" })
+			"--port-offset 60000", "--unknown" })
 	void invalidArgumentsCauseAUsageError(String line) {
 		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> CommandLine.parse(line.split(" ", -1)))
 			.withMessageMatching("(?s).*('|needs a value).*");

@@ -54,12 +54,6 @@ class PortsTests {
 		assertThatExceptionOfType(IOException.class).isThrownBy(() -> Ports.read(file)).withMessageContaining("quorum");
 	}
 
-	@Test
-	void anOffsetBeyondThePortRangeIsRejected() {
-		assertThatExceptionOfType(UsageException.class).isThrownBy(() -> Ports.standard(1, 60_000))
-			.withMessageContaining("60000");
-	}
-
 	private static ServerSocket listen() throws IOException {
 		return new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
 	}
