@@ -14,7 +14,7 @@ import org.springframework.core.env.EnumerablePropertySource;
  * Recognizes the environment of a Spring Boot test. Imports are read before any context
  * customizer runs, so only the properties show that a test starts the application.
  */
-final class TestEnvironment {
+record TestEnvironment(ConfigurableEnvironment environment) {
 
 	/** See {@code TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME}. */
 	private static final String TEST_PROPERTIES = "Inlined Test Properties";
@@ -25,12 +25,6 @@ final class TestEnvironment {
 	 */
 	private static final Pattern SLICE_BOOTSTRAPPER = Pattern
 		.compile("org\\.springframework\\.boot\\..*test\\.autoconfigure\\..*TestContextBootstrapper");
-
-	private final ConfigurableEnvironment environment;
-
-	TestEnvironment(ConfigurableEnvironment environment) {
-		this.environment = environment;
-	}
 
 	/**
 	 * Returns whether the environment has the {@link #TEST_PROPERTIES} source.

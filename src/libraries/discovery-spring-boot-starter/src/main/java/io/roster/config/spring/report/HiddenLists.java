@@ -31,16 +31,7 @@ import org.springframework.util.StringUtils;
  * ZooKeeper. Spring binds a list only from the first source that defines it, so a single
  * stored route removes all routes in the application's files.
  */
-final class HiddenLists {
-
-	private final Environment environment;
-
-	private final ImportedValues values;
-
-	HiddenLists(Environment environment, ImportedValues values) {
-		this.environment = environment;
-		this.values = values;
-	}
+record HiddenLists(Environment environment, ImportedValues values) {
 
 	/**
 	 * Returns the stored lists in use that lack elements of the application's own list,

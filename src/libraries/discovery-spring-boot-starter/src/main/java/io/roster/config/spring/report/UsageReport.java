@@ -97,17 +97,12 @@ public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest
 		for (PropertyChange value : this.config.inUse()) {
 			ValueAddress key = value.key();
 			List<String> literalSpellings = spellings.getOrDefault(key.name(), List.of());
-			Verdict verdict = verdictFromPrecedence(key, literalSpellings).orElse(null);
-			if (verdict == null) {
-				verdict = verdictFromReaders(key, value.names(), lookedUp).orElse(null);
-			}
-			if (verdict == null) {
-				String reason = "nothing has asked for it";
-				if (verdicts.size() < MAX_HINTS) {
-					reason += suggestName(key, lookedUp);
-				}
-				verdict = new Verdict(Kind.UNREAD, reason);
-			}
+			Verdict verdict = verdictFromPrecedence(key, literalSpellings)
+				.or(() -> verdictFromReaders(key, value.names(), lookedUp))
+				.orElseGet(() -> {
+					String hint = (verdicts.size() < MAX_HINTS) ? suggestName(key, lookedUp) : "";
+					return new Verdict(Kind.UNREAD, "nothing has asked for it" + hint);
+				});
 			verdicts.put(key, verdict);
 		}
 		for (ValueAddress key : this.uses.heldValues().distinct().toList()) {
@@ -124,13 +119,8 @@ public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest
 	private Optional<Verdict> verdictFromPrecedence(ValueAddress key, List<String> literalSpellings) {
 		Optional<String> overriding = findOverride(key);
 		boolean winsBinding = overriding.isEmpty();
-		boolean lookupDiffersFromBinding;
-		if (winsBinding) {
-			lookupDiffersFromBinding = literalSpellings.stream().anyMatch((spelling) -> !winsLookup(key, spelling));
-		}
-		else {
-			lookupDiffersFromBinding = literalSpellings.stream().anyMatch((spelling) -> winsLookup(key, spelling));
-		}
+		boolean lookupDiffersFromBinding = literalSpellings.stream()
+			.anyMatch((spelling) -> winsLookup(key, spelling) != winsBinding);
 		if (lookupDiffersFromBinding) {
 			return Optional
 				.of(new Verdict(Kind.UNKNOWN, "its name has several spellings, and a reader sees only one of them"));

@@ -132,7 +132,7 @@ public final class StartCheck {
 		List<PropertyReader> readers = new ArrayList<>();
 		readers.add(reader);
 		for (PropertyReader earlierReader : this.passedReaders) {
-			if (passes(earlierReader)) {
+			if (passes(earlierReader, this.config.inUse())) {
 				readers.add(earlierReader);
 			}
 		}
@@ -246,16 +246,8 @@ public final class StartCheck {
 
 	private @Nullable CheckResult acceptedOrNull(CheckResult result, List<PropertyReader> readers) {
 		List<PropertyChange> values = this.config.computeChanges(Map.of(), result.values(), Map.of());
-		for (PropertyReader reader : readers) {
-			if (!passes(reader, values)) {
-				return null;
-			}
-		}
-		return result;
-	}
-
-	private boolean passes(PropertyReader reader) {
-		return passes(reader, this.config.inUse());
+		boolean allPass = readers.stream().allMatch((reader) -> passes(reader, values));
+		return allPass ? result : null;
 	}
 
 	private boolean passes(PropertyReader reader, List<PropertyChange> values) {

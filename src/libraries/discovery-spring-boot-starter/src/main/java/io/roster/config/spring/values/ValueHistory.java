@@ -1,6 +1,5 @@
 package io.roster.config.spring.values;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -104,16 +103,11 @@ public final class ValueHistory {
 		if (folder == null) {
 			return List.of();
 		}
-		List<String> names = new ArrayList<>(children(folder));
-		names.sort(Comparator.reverseOrder());
-		List<Version> versions = new ArrayList<>();
-		for (String name : names) {
-			Version version = this.records.computeIfAbsent(folder + "/" + name, this::readRecord);
-			if (version != null) {
-				versions.add(version);
-			}
-		}
-		return versions;
+		return children(folder).stream()
+			.sorted(Comparator.reverseOrder())
+			.map((name) -> this.records.computeIfAbsent(folder + "/" + name, this::readRecord))
+			.filter(Objects::nonNull)
+			.toList();
 	}
 
 	private List<String> children(String path) {
