@@ -1,6 +1,5 @@
 package io.roster.discovery.spring.actuate;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,10 +62,7 @@ final class ServiceMeters implements ServiceListener {
 
 	private void addGauges(String service) {
 		if (this.meters.size() < MAX_SERVICES) {
-			List<Gauge> gauges = new ArrayList<>();
-			for (String status : InstanceCounts.STATUSES) {
-				gauges.add(register(service, status));
-			}
+			List<Gauge> gauges = InstanceCounts.STATUSES.stream().map((status) -> register(service, status)).toList();
 			this.meters.put(service, gauges);
 		}
 		else if (!this.limitWarningLogged) {

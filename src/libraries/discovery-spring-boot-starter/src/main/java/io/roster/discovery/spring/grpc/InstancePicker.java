@@ -71,13 +71,11 @@ final class InstancePicker extends SubchannelPicker {
 	}
 
 	private @Nullable Group findGroup(Place place, @Nullable String lane) {
-		if (place == Place.LANE) {
-			return this.groups.get(lane);
-		}
-		if (place == Place.HOME) {
-			return this.groups.get(ResolvedInstances.HOME);
-		}
-		return this.groups.get(ResolvedInstances.RESERVE);
+		return switch (place) {
+			case LANE -> this.groups.get(lane);
+			case HOME -> this.groups.get(ResolvedInstances.HOME);
+			case RESERVE -> this.groups.get(ResolvedInstances.RESERVE);
+		};
 	}
 
 	private PickResult pickLastResort(ChannelCall call, List<Group> offered) {

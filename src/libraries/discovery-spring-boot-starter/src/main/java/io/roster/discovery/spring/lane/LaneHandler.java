@@ -38,14 +38,10 @@ record LaneHandler(LaneEntry entry) implements HttpHandlerDecoratorFactory {
 		if (changed.isEmpty()) {
 			return request;
 		}
-		return request.mutate().headers((headers) -> {
-			for (Map.Entry<String, List<String>> header : changed.entrySet()) {
-				headers.remove(header.getKey());
-				for (String value : header.getValue()) {
-					headers.add(header.getKey(), value);
-				}
-			}
-		}).build();
+		return request.mutate().headers((headers) -> changed.forEach((name, values) -> {
+			headers.remove(name);
+			values.forEach((value) -> headers.add(name, value));
+		})).build();
 	}
 
 }

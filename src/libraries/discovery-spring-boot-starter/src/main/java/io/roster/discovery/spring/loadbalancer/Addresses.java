@@ -23,6 +23,14 @@ public final class Addresses {
 		return sameHost && portOrDefault(instance.getPort(), scheme) == portOrDefault(port, scheme);
 	}
 
+	/**
+	 * Returns the id of an instance or, if it has none, its host and port.
+	 */
+	static String idOf(ServiceInstance instance) {
+		String id = instance.getInstanceId();
+		return (id != null) ? id : instance.getHost() + ':' + instance.getPort();
+	}
+
 	static String stripBrackets(String host) {
 		if (host.startsWith("[")) {
 			return host.substring(1, host.length() - 1);

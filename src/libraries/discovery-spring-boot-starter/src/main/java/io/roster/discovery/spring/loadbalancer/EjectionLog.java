@@ -1,6 +1,5 @@
 package io.roster.discovery.spring.loadbalancer;
 
-import java.util.Iterator;
 import java.util.function.Consumer;
 
 import io.roster.discovery.balance.Ejection;
@@ -29,7 +28,7 @@ record EjectionLog(
 			// leaves the list.
 			Level level = (ejection.cause() == Ejection.Cause.FAILURES) ? Level.WARN : Level.INFO;
 			log.atLevel(level)
-				.log("{} of {} is ejected, and gets no requests until it answers again: {}", displayName(instance),
+				.log("{} of {} is ejected, and gets no requests until it answers again: {}", Addresses.idOf(instance),
 						instance.getServiceId(), ejection.reason());
 		}
 		notifyListeners((listener) -> listener.ejected(instance, ejection));
@@ -37,27 +36,20 @@ record EjectionLog(
 
 	@Override
 	public void readmitted(ServiceInstance instance, String reason) {
-		log.info("{} of {} gets requests again: {}", displayName(instance), instance.getServiceId(), reason);
+		log.info("{} of {} gets requests again: {}", Addresses.idOf(instance), instance.getServiceId(), reason);
 		notifyListeners((listener) -> listener.readmitted(instance, reason));
 	}
 
 	/** A listener's exception must not fail the request that triggered the event. */
 	private void notifyListeners(Consumer<EjectionListener<ServiceInstance>> call) {
-		Iterator<EjectionListener<ServiceInstance>> ordered = this.listeners.orderedStream().iterator();
-		while (ordered.hasNext()) {
-			EjectionListener<ServiceInstance> listener = ordered.next();
+		this.listeners.orderedStream().forEachOrdered((listener) -> {
 			try {
 				call.accept(listener);
 			}
 			catch (RuntimeException ex) {
 				log.warn("{} failed", listener, ex);
 			}
-		}
-	}
-
-	private static String displayName(ServiceInstance instance) {
-		String id = instance.getInstanceId();
-		return (id != null) ? id : instance.getHost() + ':' + instance.getPort();
+		});
 	}
 
 }

@@ -177,11 +177,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	private Mono<Response<ServiceInstance>> chooseOrContinue(Search search, List<ServiceInstance> candidates,
 			Place place, Iterator<Place> remaining) {
-		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, candidates, place);
-		if (chosen.isPresent()) {
-			return Mono.just(chosen.get());
-		}
-		return choose(search, remaining);
+		return chooseAmong(search, candidates, place).map(Mono::just).orElseGet(() -> choose(search, remaining));
 	}
 
 	/**
@@ -239,16 +235,12 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 
 	/** A request that may fail is better than one that certainly fails. */
 	private Response<ServiceInstance> chooseAsLastResort(Search search, List<ServiceInstance> reserve) {
-		Optional<Response<ServiceInstance>> chosen = chooseAmong(search, search.home().atHome(), null);
-		if (chosen.isEmpty()) {
-			chosen = chooseAmong(search, reserve, null);
-		}
-		if (chosen.isEmpty()) {
-			chosen = chooseAmong(search, search.home().all(), null);
-		}
-		if (chosen.isPresent()) {
-			return chosen.get();
-		}
+		return chooseAmong(search, search.home().atHome(), null).or(() -> chooseAmong(search, reserve, null))
+			.or(() -> chooseAmong(search, search.home().all(), null))
+			.orElseGet(this::onMissing);
+	}
+
+	private Response<ServiceInstance> onMissing() {
 		this.balancers.recordMiss(this.lookup.name(this.service));
 		boolean alreadyLogged = this.missingLogged.getAndSet(true);
 		if (!alreadyLogged) {

@@ -3,7 +3,6 @@ package io.roster.discovery.spring.loadbalancer;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -138,12 +137,9 @@ public final class ServiceBalancers {
 		if (instance instanceof RosterServiceInstance own) {
 			return own.candidate();
 		}
-		String id = instance.getInstanceId();
 		Map<String, String> metadata = Objects.requireNonNullElse(instance.getMetadata(), Map.of());
-		if (id == null) {
-			id = instance.getHost() + ':' + instance.getPort();
-		}
-		return new Candidate(id, metadata.get(Instance.ZONE_KEY), Instance.weightOf(metadata), false);
+		return new Candidate(Addresses.idOf(instance), metadata.get(Instance.ZONE_KEY), Instance.weightOf(metadata),
+				false);
 	}
 
 	ProxyWarning proxyWarning() {
@@ -165,13 +161,9 @@ public final class ServiceBalancers {
 		Map<String, Ejection> ejections = new HashMap<>();
 		for (Instance listed : list.instances().stream().filter(Instance::routable).toList()) {
 			ServiceInstance instance = new RosterServiceInstance(listed);
-			Optional<Ejection> ejection = of(list.name()).ejection(instance);
-			if (ejection.isEmpty()) {
-				ejection = of(list.name() + GRPC).ejection(instance).map(ServiceBalancers::withGrpcReasonPrefix);
-			}
-			if (ejection.isPresent()) {
-				ejections.put(listed.path(), ejection.get());
-			}
+			of(list.name()).ejection(instance)
+				.or(() -> of(list.name() + GRPC).ejection(instance).map(ServiceBalancers::withGrpcReasonPrefix))
+				.ifPresent((ejection) -> ejections.put(listed.path(), ejection));
 		}
 		return ejections;
 	}
