@@ -48,7 +48,7 @@ function lineOfProfile(text) {
 }
 
 async function compareText(application, text, signal) {
-  const path = apiPath`config/${application}/file/diff?unique=true`;
+  const path = apiPath`config/${application}/file/diff?unique=true&checkProperties=true`;
   const body = { text };
   try {
     const { changes, unchanged, warnings = [] } = await callApi('POST', path, { body, signal });

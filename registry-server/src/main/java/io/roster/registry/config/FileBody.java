@@ -19,22 +19,22 @@ record FileBody(@Schema(description = "The file.", example = "ride.price: 2.75")
 
 	/**
 	 * Parses the text as a configuration file, rejecting a missing or invalid text.
-	 * @param unique whether to reject two values for a property in one document, and
-	 * nested YAML in properties
+	 * @param unique whether to reject a YAML document with two values for a property
+	 * @param checkProperties whether to reject the {@link PropertiesMistakes}
 	 */
-	ConfigFile read(boolean unique) {
+	ConfigFile read(boolean unique, boolean checkProperties) {
 		if (this.text == null) {
 			throw new InvalidRequestException("text", "text is missing: the content of a YAML or properties file.");
 		}
-		if (!unique) {
-			return ConfigFile.read(this.text, this.format);
+		FileFormat actualFormat = this.format;
+		if (checkProperties && actualFormat == null) {
+			actualFormat = FileFormat.detectWithEscapes(this.text);
 		}
-		FileFormat actualFormat = (this.format != null) ? this.format : FileFormat.detectWithEscapes(this.text);
-		if (actualFormat == FileFormat.YAML) {
-			YamlDuplicates.reject(this.text);
-		}
-		else {
+		if (checkProperties && actualFormat == FileFormat.PROPERTIES) {
 			PropertiesMistakes.find(this.text).ifPresent(FileBody::reject);
+		}
+		if (unique) {
+			YamlDuplicates.reject(this.text, actualFormat);
 		}
 		return ConfigFile.read(this.text, actualFormat);
 	}

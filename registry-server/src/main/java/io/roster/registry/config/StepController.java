@@ -68,12 +68,16 @@ class StepController {
 	 */
 	@Operation(summary = "List what a file would change")
 	@PostMapping("/file/diff")
-	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body, @Parameter(
-			description = "Whether to reject two values for a property in one document, and nested YAML in properties. "
-					+ "For properties, the problem has line, and the cause NESTED_YAML, or DUPLICATE with key and firstLine",
-			example = "true") @RequestParam(defaultValue = "false") boolean unique, HttpServletRequest request) {
+	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body,
+			@Parameter(description = "Whether to reject a YAML document with two values for a property",
+					example = "true") @RequestParam(defaultValue = "false") boolean unique,
+			@Parameter(
+					description = "Whether to reject properties with two values for a property in one document, or with nested YAML. "
+							+ "The problem has line, and the cause NESTED_YAML, or DUPLICATE with key and firstLine",
+					example = "true") @RequestParam(defaultValue = "false") boolean checkProperties,
+			HttpServletRequest request) {
 		String valid = PropertyKey.requireValidApplication(application);
-		ConfigFile file = body.read(unique);
+		ConfigFile file = body.read(unique, checkProperties);
 		return compareAndValidate(valid, () -> {
 			DiffView diff = DiffView.compare(valid, file, this.tree);
 			requireNoProblems(valid, file, diff);

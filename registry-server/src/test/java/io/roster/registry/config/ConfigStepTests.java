@@ -171,7 +171,7 @@ class ConfigStepTests extends AbstractServerTests {
 	void twoValuesForAPropertyAreRejectedOnlyOnRequest() throws Exception {
 		String text = "a.b: 1\na:\n  b: 2";
 		assertThat(diff("twice", text).statusCode()).isEqualTo(200);
-		HttpResponse<String> strict = uniqueDiff(text);
+		HttpResponse<String> strict = editorDiff(text);
 		Problems.assertProblem(strict, 400, "invalid-request");
 		assertThat(ApiClient.json(strict).path("line").asInt()).isEqualTo(3);
 	}
@@ -180,7 +180,7 @@ class ConfigStepTests extends AbstractServerTests {
 	void twoValuesInPropertiesAreRejectedOnlyOnRequest() throws Exception {
 		String text = "a=1\nb=1\na=2";
 		assertThat(ApiClient.json(diff("twice", text)).at("/changes/0/value").asString()).isEqualTo("2");
-		HttpResponse<String> strict = uniqueDiff(text);
+		HttpResponse<String> strict = editorDiff(text);
 		Problems.assertProblem(strict, 400, "invalid-request");
 		assertThat(strict.body()).contains("Lines 1 and 3 both set a.", "\"field\":\"text\"", "\"cause\":\"DUPLICATE\"",
 				"\"key\":\"a\"", "\"firstLine\":1", "\"line\":3");
@@ -190,7 +190,7 @@ class ConfigStepTests extends AbstractServerTests {
 	void nestedYamlInPropertiesIsRejectedOnlyOnRequest() throws Exception {
 		String text = "a=1\nredis:\n  host: cache";
 		assertThat(diff("twice", text).statusCode()).isEqualTo(200);
-		HttpResponse<String> strict = uniqueDiff(text);
+		HttpResponse<String> strict = editorDiff(text);
 		Problems.assertProblem(strict, 400, "invalid-request");
 		assertThat(strict.body()).contains("\"cause\":\"NESTED_YAML\"", "\"line\":2");
 	}
@@ -198,12 +198,20 @@ class ConfigStepTests extends AbstractServerTests {
 	@Test
 	void anEscapedFirstNameMeansPropertiesOnlyForTheEditor() throws Exception {
 		String text = "\ufeff# note\nm.a\\ b=x: y";
-		assertThat(ApiClient.json(uniqueDiff(text)).at("/changes/0/key").asString()).isEqualTo("m.a b");
+		assertThat(ApiClient.json(editorDiff(text)).at("/changes/0/key").asString()).isEqualTo("m.a b");
 		assertThat(ApiClient.json(diff("twice", text)).at("/changes/0/key").asString()).isEqualTo("m.a\\ b=x");
 	}
 
-	private HttpResponse<String> uniqueDiff(String text) throws Exception {
-		return this.api.send("POST", "/api/v1/config/twice/file/diff?unique=true", ApiClient.body("text", text));
+	@Test
+	void uniqueAloneChecksOnlyYaml() throws Exception {
+		String path = "/api/v1/config/twice/file/diff?unique=true";
+		assertThat(this.api.send("POST", path, ApiClient.body("text", "a=1\na=2")).statusCode()).isEqualTo(200);
+		assertThat(this.api.send("POST", path, ApiClient.body("text", "a: 1\na: 2")).statusCode()).isEqualTo(400);
+	}
+
+	private HttpResponse<String> editorDiff(String text) throws Exception {
+		return this.api.send("POST", "/api/v1/config/twice/file/diff?unique=true&checkProperties=true",
+				ApiClient.body("text", text));
 	}
 
 	private static String many(int count, int size) {
