@@ -122,7 +122,7 @@ class ArchitectureTests {
 			entry("http.stream.ProbedHttpProtocol",
 					"Tomcat neither sees that a waiting client has left, nor closes idle connections to make room"),
 			entry("locks.spring.persistence.EntityCandidates", "finds the entities in the fields of a user's argument"),
-			entry("locks.spring.withlock.NameTemplate",
+			entry("locks.spring.withlock.method.NameTemplate",
 					"checks that a user's class has the field that a template names"),
 			entry("locks.spring.withlock.WithLockPostProcessor", "finds a user's private methods, to refuse them"),
 			entry("lockservice.QuickReconnects", "the client's pause before a reconnect has no setting"),

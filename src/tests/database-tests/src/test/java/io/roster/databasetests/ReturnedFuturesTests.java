@@ -121,7 +121,7 @@ class ReturnedFuturesTests {
 
 	@Test
 	void workInAResultOfAnUndeclaredTypeGetsOneWarning() {
-		Logger logger = (Logger) LoggerFactory.getLogger("io.roster.locks.spring.withlock.ReturnedWork");
+		Logger logger = (Logger) LoggerFactory.getLogger("io.roster.locks.spring.withlock.method.ReturnedWork");
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
 		log.start();
 		logger.addAppender(log);

@@ -12,7 +12,7 @@ import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockClientBuilder;
 import io.roster.locks.client.LostLock;
-import io.roster.locks.spring.withlock.LockedTasks;
+import io.roster.locks.spring.withlock.task.LockedTasks;
 import io.roster.ssl.FollowedBundle;
 
 import org.springframework.beans.factory.ObjectProvider;

@@ -12,8 +12,8 @@ import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LostLock;
-import io.roster.locks.spring.withlock.LockedTasks;
-import io.roster.locks.spring.withlock.SkippedOccurrences;
+import io.roster.locks.spring.withlock.task.LockedTasks;
+import io.roster.locks.spring.withlock.task.SkippedOccurrences;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.context.event.EventListener;

@@ -1,6 +1,6 @@
 package io.roster.locks.spring;
 
-import io.roster.locks.spring.withlock.Warnings;
+import io.roster.locks.spring.withlock.method.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -2,13 +2,13 @@ package io.roster.locks.spring;
 
 import io.roster.locks.client.LockClient;
 import io.roster.locks.spring.persistence.RepositoryPostProcessor;
-import io.roster.locks.spring.withlock.LockAnnotation;
 import io.roster.locks.spring.withlock.LockInterceptor;
-import io.roster.locks.spring.withlock.LockedTasks;
 import io.roster.locks.spring.withlock.RunningCalls;
 import io.roster.locks.spring.withlock.TransactionManagerPostProcessor;
 import io.roster.locks.spring.withlock.WithLockPostProcessor;
 import io.roster.locks.spring.withlock.WithLockUsage;
+import io.roster.locks.spring.withlock.method.LockAnnotation;
+import io.roster.locks.spring.withlock.task.LockedTasks;
 
 import org.springframework.aop.config.AopConfigUtils;
 import org.springframework.aop.support.DefaultPointcutAdvisor;

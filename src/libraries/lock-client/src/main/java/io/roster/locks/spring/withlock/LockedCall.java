@@ -26,7 +26,9 @@ import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.client.LockUnavailableException;
 import io.roster.locks.client.thread.Timeouts;
-import io.roster.locks.spring.withlock.SkippedOccurrences.Reason;
+import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.spring.withlock.task.Occurrence;
+import io.roster.locks.spring.withlock.task.SkippedOccurrences.Reason;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 

@@ -9,6 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
+import io.roster.locks.spring.withlock.fence.FencedTransaction;
+import io.roster.locks.spring.withlock.fence.JdbcFence;
+import io.roster.locks.spring.withlock.fence.UnfencedSnapshots;
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.ConcurrencyFailureException;
@@ -21,7 +25,7 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  * An open transaction of the current thread, together with the locks that it retains
  * until it completes.
  */
-final class OpenTransaction implements TransactionSynchronization {
+final class OpenTransaction implements TransactionSynchronization, FencedTransaction {
 
 	/**
 	 * The open transactions of each thread, outermost first, including suspended
@@ -162,18 +166,16 @@ final class OpenTransaction implements TransactionSynchronization {
 		JdbcFence.check(this, name, hold.lock.fencingToken(), method, beganBeforeGrant);
 	}
 
-	boolean isJta() {
+	@Override
+	public boolean isJta() {
 		if (this.traits == null) {
 			return TransactionTraits.ofTransactionalMethod().map(TransactionTraits::isJta).orElse(false);
 		}
 		return this.traits.isJta();
 	}
 
-	/**
-	 * Returns whether a connection belongs to a read-only transaction around this one,
-	 * and neither to this transaction itself nor to one that the method has joined.
-	 */
-	boolean isReadOnlyAround(Object connectionHolder) {
+	@Override
+	public boolean isReadOnlyAround(Object connectionHolder) {
 		Object joined = TransactionTraits.ofTransactionalMethod().map(TransactionTraits::connectionHolder).orElse(null);
 		if (owns(connectionHolder) || connectionHolder.equals(joined)) {
 			return false;
@@ -181,12 +183,8 @@ final class OpenTransaction implements TransactionSynchronization {
 		return OPEN_TRANSACTIONS.get().stream().anyMatch((open) -> open.isReadOnly() && open.owns(connectionHolder));
 	}
 
-	/**
-	 * Returns whether a read-only connection may belong to the running method's
-	 * transaction. That is this transaction, unless a {@code @Transactional} method
-	 * inside it has joined another.
-	 */
-	boolean isOfRunningMethod(Object connectionHolder) {
+	@Override
+	public boolean isOfRunningMethod(Object connectionHolder) {
 		Object joined = TransactionTraits.statusOfTransactionalMethod()
 			.filter((status) -> !status.isNewTransaction() && !status.equals(this.enclosingMethod))
 			.map((status) -> TransactionTraits.of(status).connectionHolder())
@@ -209,12 +207,8 @@ final class OpenTransaction implements TransactionSynchronization {
 		return this.traits != null && connectionHolder.equals(this.traits.connectionHolder());
 	}
 
-	/**
-	 * Prevents the commit of the transaction that owns a connection, after the database
-	 * has rolled it back. A caller that catches the failure would otherwise commit only
-	 * its later writes.
-	 */
-	static void preventCommit(@Nullable Object connectionHolder, Throwable cause) {
+	@Override
+	public void preventCommit(@Nullable Object connectionHolder, Throwable cause) {
 		for (OpenTransaction open : OPEN_TRANSACTIONS.get()) {
 			if (open.resources.contains(connectionHolder)) {
 				open.rollbackCause = cause;
@@ -222,8 +216,8 @@ final class OpenTransaction implements TransactionSynchronization {
 		}
 	}
 
-	/** Runs a check before the commit of the transaction that owns a connection. */
-	static void checkBeforeCommit(Object connectionHolder, Runnable check) {
+	@Override
+	public void checkBeforeCommit(Object connectionHolder, Runnable check) {
 		for (OpenTransaction open : OPEN_TRANSACTIONS.get()) {
 			if (open.resources.contains(connectionHolder)) {
 				open.checksBeforeCommit.add(check);

@@ -4,6 +4,7 @@ import java.util.Map;
 
 import io.roster.locks.spring.persistence.LoadedEntities;
 import io.roster.locks.spring.persistence.MyBatisCaches;
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;

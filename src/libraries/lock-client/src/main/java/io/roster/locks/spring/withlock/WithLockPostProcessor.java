@@ -10,6 +10,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.roster.locks.spring.withlock.method.KeepAtLeastCheck;
+import io.roster.locks.spring.withlock.method.LockAnnotation;
+import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.spring.withlock.method.Warnings;
+import io.roster.locks.spring.withlock.task.CallOrigin;
+import io.roster.locks.spring.withlock.task.SeparatedLockWarning;
+import io.roster.locks.spring.withlock.task.TaskDetector;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.framework.Advised;

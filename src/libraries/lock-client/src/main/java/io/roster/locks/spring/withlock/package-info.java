@@ -9,6 +9,8 @@
  * <li>{@code TransactionHolds} makes each {@code OpenTransaction} retain the locks, and
  * checks the {@code LoadedEntities}.
  * </ol>
+ * Calls, transactions and reactive calls stay in this package, because all of them count
+ * the references to a {@code CountedLock}, which no other code may do.
  */
 @NullMarked
 package io.roster.locks.spring.withlock;

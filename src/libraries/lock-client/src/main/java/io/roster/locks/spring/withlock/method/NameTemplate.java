@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.method;
 
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
@@ -35,7 +35,7 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 import org.springframework.util.StringUtils;
 
-import static io.roster.locks.spring.withlock.LockedMethod.require;
+import static io.roster.locks.spring.withlock.method.LockedMethod.require;
 
 /**
  * A lock name template from {@code @WithLock}, made of literal text and SpEL expressions

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -10,6 +10,8 @@ import javax.sql.DataSource;
 
 import io.roster.fencing.FencingGuard;
 import io.roster.fencing.dialect.Dialect;
+import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.spring.withlock.method.Warnings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -20,7 +22,7 @@ import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Checks a fencing token on the connection of the current JDBC or JPA transaction. */
-final class JdbcFence {
+public final class JdbcFence {
 
 	private static final FencingGuard GUARD = new FencingGuard();
 
@@ -38,7 +40,8 @@ final class JdbcFence {
 	 * which case an outdated snapshot is also rejected
 	 * @throws IllegalStateException if there is no transactional JDBC connection
 	 */
-	static void check(OpenTransaction current, String lock, long token, LockedMethod method, boolean beganBeforeGrant) {
+	public static void check(FencedTransaction current, String lock, long token, LockedMethod method,
+			boolean beganBeforeGrant) {
 		List<DataSource> databases = findDatabases(current);
 		if (!databases.isEmpty()) {
 			Warnings.check(() -> JtaWarning.logOnceIfUnderJta(current, method));
@@ -49,7 +52,7 @@ final class JdbcFence {
 			if (databases.size() > 1 && ask(database, lock, JdbcFence::reportsReadOnly)) {
 				readOnly.add(database);
 			}
-			else if (check(database, lock, token, method, beganBeforeGrant)) {
+			else if (check(current, database, lock, token, method, beganBeforeGrant)) {
 				checked.add(database);
 			}
 		}
@@ -60,9 +63,9 @@ final class JdbcFence {
 			}
 			DataSource rowOwner = findSameTable(database, checked, lock, token);
 			if (rowOwner != null) {
-				checkAtCommit(rowOwner, database, lock, token, method);
+				checkAtCommit(current, rowOwner, database, lock, token, method);
 			}
-			else if (check(database, lock, token, method, beganBeforeGrant)) {
+			else if (check(current, database, lock, token, method, beganBeforeGrant)) {
 				checked.add(database);
 			}
 		}
@@ -73,7 +76,7 @@ final class JdbcFence {
 		}
 	}
 
-	private static List<DataSource> findDatabases(OpenTransaction current) {
+	private static List<DataSource> findDatabases(FencedTransaction current) {
 		List<DataSource> databases = new ArrayList<>();
 		TransactionSynchronizationManager.getResourceMap().forEach((resource, holder) -> {
 			if (resource instanceof DataSource database && !current.isReadOnlyAround(holder)) {
@@ -112,12 +115,12 @@ final class JdbcFence {
 	 * has locked. That row lock protects both transactions, unless its owner has ended,
 	 * or the database has aborted it.
 	 */
-	private static void checkAtCommit(DataSource rowOwner, DataSource database, String lock, long token,
-			LockedMethod method) {
+	private static void checkAtCommit(FencedTransaction current, DataSource rowOwner, DataSource database, String lock,
+			long token, LockedMethod method) {
 		Object ownersHolder = holderOf(rowOwner);
-		OpenTransaction.checkBeforeCommit(holderOf(database), () -> {
+		current.checkBeforeCommit(holderOf(database), () -> {
 			boolean ownerIsOpen = TransactionSynchronizationManager.getResourceMap().containsValue(ownersHolder);
-			check(ownerIsOpen ? rowOwner : database, lock, token, method, false);
+			check(current, ownerIsOpen ? rowOwner : database, lock, token, method, false);
 		});
 	}
 
@@ -142,8 +145,8 @@ final class JdbcFence {
 	 * Returns {@code false} if nothing was checked because the connection is in
 	 * auto-commit mode.
 	 */
-	private static boolean check(DataSource database, String lock, long token, LockedMethod method,
-			boolean beganBeforeGrant) {
+	private static boolean check(FencedTransaction current, DataSource database, String lock, long token,
+			LockedMethod method, boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
 			if (connection.getAutoCommit()) {
@@ -160,7 +163,7 @@ final class JdbcFence {
 			Dialect dialect = dialectOf(connection);
 			DataAccessException failure = translate(ex, dialect, lock, beganBeforeGrant);
 			if (dialect.hasRolledBack(ex)) {
-				OpenTransaction.preventCommit(TransactionSynchronizationManager.getResource(database), failure);
+				current.preventCommit(TransactionSynchronizationManager.getResource(database), failure);
 			}
 			throw failure;
 		}

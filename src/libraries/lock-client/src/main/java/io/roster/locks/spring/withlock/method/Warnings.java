@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.method;
 
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

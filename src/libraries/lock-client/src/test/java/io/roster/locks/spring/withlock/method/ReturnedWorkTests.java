@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.method;
 
 import java.io.Closeable;
 import java.io.OutputStream;

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.task;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -15,7 +15,8 @@ import io.roster.locks.Mode;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.TaskClaims;
 import io.roster.locks.client.thread.Timeouts;
-import io.roster.locks.spring.withlock.SkippedOccurrences.Reason;
+import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.spring.withlock.task.SkippedOccurrences.Reason;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,7 +30,7 @@ import org.slf4j.LoggerFactory;
  * without running the method, which frees the scheduler's thread. Once the lock service
  * responds, the scheduler calls the task again with the same occurrence.
  */
-final class Occurrence {
+public final class Occurrence {
 
 	private static final Logger log = LoggerFactory.getLogger(Occurrence.class);
 
@@ -68,7 +69,7 @@ final class Occurrence {
 	/**
 	 * Returns the fixed rate of the task, or zero if it has none.
 	 */
-	Duration rate() {
+	public Duration rate() {
 		return (this.due != null) ? this.due.rate() : Duration.ZERO;
 	}
 
@@ -79,7 +80,7 @@ final class Occurrence {
 	 * @return {@code true} if the occurrence is bound to the given method, or
 	 * {@code false} for any other method that the task goes on to call
 	 */
-	synchronized boolean bind(LockedMethod method, String beanName, List<String> locks, LockClient client,
+	public synchronized boolean bind(LockedMethod method, String beanName, List<String> locks, LockClient client,
 			LockedTasks tasks) {
 		if (this.target == null) {
 			String claimName = tasks.claimName(client.taskScope(), method.method(), beanName, locks, rate());
@@ -102,7 +103,7 @@ final class Occurrence {
 	 * @throws InterruptedException if the thread is interrupted. The interrupt flag
 	 * remains set. If the claim still succeeds, the occurrence is reported as skipped
 	 */
-	boolean claim() throws InterruptedException {
+	public boolean claim() throws InterruptedException {
 		CompletableFuture<Boolean> pending = this.decision;
 		if (pending == null) {
 			if (!needsClaim() && target().client().isReachable()) {
@@ -176,7 +177,7 @@ final class Occurrence {
 	 * the lock service becomes unreachable.
 	 * @return whether the future has completed
 	 */
-	boolean awaitWhileReachable(CompletableFuture<?> future, Instant deadline) throws InterruptedException {
+	public boolean awaitWhileReachable(CompletableFuture<?> future, Instant deadline) throws InterruptedException {
 		CountDownLatch completed = new CountDownLatch(1);
 		CompletableFuture<?> unused = future.whenComplete((result, failure) -> completed.countDown());
 		while (target().client().isReachable() && this.task.now().isBefore(deadline)) {
@@ -192,7 +193,7 @@ final class Occurrence {
 	 * received no response. The occurrence is resumed when the lock service responds
 	 * again, but not before one second has passed.
 	 */
-	void postpone(Throwable cause) {
+	public void postpone(Throwable cause) {
 		log.warn("Task {} is postponed: {}", target().method(), cause.getMessage());
 		// The pause prevents a busy loop if only the requests for the lock fail.
 		resumeAfter(startDecision(Timeouts.delayed(Duration.ofSeconds(1), this.task.claimExecutor)));
@@ -234,7 +235,7 @@ final class Occurrence {
 	 * Logs and counts the occurrence as skipped, provided that this instance has claimed
 	 * it.
 	 */
-	void reportSkipped(Reason reason, String detail) {
+	public void reportSkipped(Reason reason, String detail) {
 		if (this.isClaimed) {
 			Instant instant = Objects.requireNonNull(this.due).instant();
 			target().skipped().add(target().method().toString(), instant, reason, detail);
@@ -247,7 +248,7 @@ final class Occurrence {
 	 * the next occurrence, so that the lock is free by then. A time that is longer than
 	 * the interval is meant to skip occurrences, and is not shortened.
 	 */
-	Duration keepAtLeast() {
+	public Duration keepAtLeast() {
 		Duration declared = target().method().keepAtLeast();
 		if (!this.isClaimed) {
 			return declared;

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 
+import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.spring.withlock.method.Warnings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -18,7 +20,7 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
  * granted its lock. Without fencing, there is no row that reveals whether another holder
  * has written since the snapshot was taken.
  */
-final class UnfencedSnapshots {
+public final class UnfencedSnapshots {
 
 	private static final Logger log = LoggerFactory.getLogger(UnfencedSnapshots.class);
 
@@ -37,7 +39,7 @@ final class UnfencedSnapshots {
 	 * method, if the isolation level is {@code REPEATABLE_READ} or higher
 	 * @throws IllegalStateException if the transaction is rejected
 	 */
-	static void check(List<Object> resources, boolean failOnSnapshot, LockedMethod method) {
+	public static void check(List<Object> resources, boolean failOnSnapshot, LockedMethod method) {
 		for (Object resource : resources) {
 			if (resource instanceof ConnectionHolder holder && holder.getConnectionHandle() != null) {
 				if (failOnSnapshot) {

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.method;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
@@ -37,9 +37,9 @@ import org.springframework.util.ClassUtils;
  * The parsed {@code @WithLock} settings of one method. The settings are validated on
  * construction, which happens when the method's bean is created.
  */
-final class LockedMethod {
+public final class LockedMethod {
 
-	static final String WITHOUT_PROXY_MESSAGE = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
+	public static final String WITHOUT_PROXY_MESSAGE = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
 
 	private static final boolean HAS_FENCING_GUARD = isClassPresent("io.roster.fencing.FencingGuard")
 			&& isClassPresent("org.springframework.jdbc.datasource.ConnectionHolder");
@@ -85,7 +85,7 @@ final class LockedMethod {
 		validate(annotationType);
 	}
 
-	static boolean isClassPresent(String className) {
+	public static boolean isClassPresent(String className) {
 		return ClassUtils.isPresent(className, LockedMethod.class.getClassLoader());
 	}
 
@@ -143,7 +143,7 @@ final class LockedMethod {
 		}
 	}
 
-	boolean isAsync() {
+	public boolean isAsync() {
 		return AnnotatedElementUtils.hasAnnotation(this.method, Async.class)
 				|| AnnotatedElementUtils.hasAnnotation(this.method.getDeclaringClass(), Async.class);
 	}
@@ -159,7 +159,7 @@ final class LockedMethod {
 	/**
 	 * Returns the distinct lock names for a call with the given arguments.
 	 */
-	List<String> resolveLockNames(@Nullable Object[] arguments) {
+	public List<String> resolveLockNames(@Nullable Object[] arguments) {
 		return this.templates.stream().map((template) -> template.resolve(arguments)).distinct().toList();
 	}
 
@@ -168,7 +168,7 @@ final class LockedMethod {
 	 * given defaults. The lease is always renewed, and its TTL is no shorter than
 	 * {@code keepAtLeast}.
 	 */
-	AcquireOptions createOptions(AcquireOptions defaults, String owner) {
+	public AcquireOptions createOptions(AcquireOptions defaults, String owner) {
 		Duration ttl = defaults.ttl();
 		if (this.keepAtLeast.compareTo(ttl) > 0) {
 			ttl = this.keepAtLeast;
@@ -177,19 +177,19 @@ final class LockedMethod {
 		return new AcquireOptions(ttl, wait, mode(), true, owner, defaults.metadata(), defaults.onDeadlock());
 	}
 
-	Duration keepAtLeast() {
+	public Duration keepAtLeast() {
 		return this.keepAtLeast;
 	}
 
-	ReturnedWork returnedWork() {
+	public ReturnedWork returnedWork() {
 		return this.returnedWork;
 	}
 
-	boolean isRetryable() {
+	public boolean isRetryable() {
 		return this.isRetryable;
 	}
 
-	boolean isReactive() {
+	public boolean isReactive() {
 		return isReactive(this.method);
 	}
 
@@ -197,7 +197,7 @@ final class LockedMethod {
 	 * Returns whether the method returns a publisher or is a Kotlin suspending function.
 	 * A {@link CompletionStage} is not considered a publisher.
 	 */
-	static boolean isReactive(Method method) {
+	public static boolean isReactive(Method method) {
 		if (KotlinDetector.isSuspendingFunction(method)) {
 			return true;
 		}
@@ -212,19 +212,19 @@ final class LockedMethod {
 	 * Returns the declared return type of the method, without unwrapping a future or a
 	 * publisher.
 	 */
-	Class<?> resultType() {
+	public Class<?> resultType() {
 		return this.method.getReturnType();
 	}
 
-	Method method() {
+	public Method method() {
 		return this.method;
 	}
 
-	Mode mode() {
+	public Mode mode() {
 		return this.annotation.getEnum("mode");
 	}
 
-	boolean isScheduled() {
+	public boolean isScheduled() {
 		return this.isScheduled;
 	}
 
@@ -232,7 +232,7 @@ final class LockedMethod {
 	 * Returns whether the method has at least one {@link Scheduled} annotation, directly
 	 * or as a meta-annotation.
 	 */
-	static boolean isScheduled(Method method) {
+	public static boolean isScheduled(Method method) {
 		return !AnnotatedElementUtils.getMergedRepeatableAnnotations(method, Scheduled.class).isEmpty();
 	}
 
@@ -243,7 +243,7 @@ final class LockedMethod {
 	 * @param isFirstTaskAttempt whether the call is the scheduler's first attempt to run
 	 * the task, rather than a retry of the same invocation or a direct call
 	 */
-	boolean skipsIfBusy(boolean isFirstTaskAttempt) {
+	public boolean skipsIfBusy(boolean isFirstTaskAttempt) {
 		return this.ifBusy.equals("SKIP") || (this.ifBusy.equals("DEFAULT") && isFirstTaskAttempt);
 	}
 
@@ -251,12 +251,12 @@ final class LockedMethod {
 	 * Returns the annotation's {@code fenced} attribute, which requests a check of the
 	 * fencing token in the database.
 	 */
-	boolean isFenced() {
+	public boolean isFenced() {
 		return this.annotation.getBoolean("fenced");
 	}
 
 	/** Returns the names of the locks as declared, with placeholders and expressions. */
-	List<String> declaredNames() {
+	public List<String> declaredNames() {
 		return List.of(this.annotation.getStringArray("value"));
 	}
 
@@ -264,7 +264,7 @@ final class LockedMethod {
 	 * Returns the unresolved name templates, separated by commas, for use as a
 	 * low-cardinality metric tag.
 	 */
-	String getMetricTag() {
+	public String getMetricTag() {
 		return String.join(",", this.annotation.getStringArray("value"));
 	}
 

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.task;
 
 import java.time.Duration;
 import java.time.Instant;

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.method;
 
 import java.time.Duration;
 
@@ -15,7 +15,7 @@ import org.springframework.beans.factory.BeanFactory;
  * A startup check that a {@code keepAtLeast} value does not exceed the maximum TTL of the
  * lock service.
  */
-final class KeepAtLeastCheck {
+public final class KeepAtLeastCheck {
 
 	private static final Logger log = LoggerFactory.getLogger(KeepAtLeastCheck.class);
 
@@ -29,7 +29,7 @@ final class KeepAtLeastCheck {
 	 * Calls the lock service in the background, and only if the value exceeds the default
 	 * limit of 24 hours.
 	 */
-	static void start(LockedMethod method, BeanFactory beans) {
+	public static void start(LockedMethod method, BeanFactory beans) {
 		if (method.keepAtLeast().compareTo(DEFAULT_MAX_TTL) > 0) {
 			LockClient client = beans.getBean(LockClient.class);
 			new DaemonThreads("roster-locks-check").newThread(() -> Warnings.check(() -> check(method, client)))

@@ -1,8 +1,9 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.task;
 
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicBoolean;
 
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +16,7 @@ import org.springframework.aop.framework.AopProxyUtils;
  * stored in the method invocation, because {@code @Async} and {@code @Retryable} may
  * continue the call on another thread.
  */
-final class CallOrigin {
+public final class CallOrigin {
 
 	private static final ThreadLocal<Occurrence> CURRENT_OCCURRENCE = new ThreadLocal<>();
 
@@ -24,10 +25,10 @@ final class CallOrigin {
 	private static final String BEAN_NAME_ATTRIBUTE = ORIGIN_ATTRIBUTE + ".beanName";
 
 	/** The scheduled run that makes the call, if it comes from a locked task. */
-	final @Nullable Occurrence occurrence;
+	public final @Nullable Occurrence occurrence;
 
 	/** Whether the call is known to come from a scheduled task. */
-	final boolean isTask;
+	public final boolean isTask;
 
 	private final AtomicBoolean attempted = new AtomicBoolean();
 
@@ -54,7 +55,7 @@ final class CallOrigin {
 	 * The interceptor must be the bean's outermost advice, so that it runs on the
 	 * caller's thread.
 	 */
-	static MethodInterceptor createRecorder(String beanName, TaskDetector detector) {
+	public static MethodInterceptor createRecorder(String beanName, TaskDetector detector) {
 		return (invocation) -> {
 			ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
 			call.setUserAttribute(BEAN_NAME_ATTRIBUTE, beanName);
@@ -68,7 +69,7 @@ final class CallOrigin {
 	 * there is none. For a reactive method, the stored origin is replaced if the current
 	 * subscription comes from a task.
 	 */
-	static CallOrigin of(MethodInvocation invocation, LockedMethod method, TaskDetector detector) {
+	public static CallOrigin of(MethodInvocation invocation, LockedMethod method, TaskDetector detector) {
 		ProxyMethodInvocation call = (ProxyMethodInvocation) invocation;
 		CallOrigin recorded = (CallOrigin) call.getUserAttribute(ORIGIN_ATTRIBUTE);
 		if (recorded != null && !method.isReactive()) {
@@ -87,7 +88,7 @@ final class CallOrigin {
 	 * Returns the name of the invoked bean, or its class name if no bean name was
 	 * recorded because the proxy is frozen.
 	 */
-	static String beanNameOf(MethodInvocation invocation) {
+	public static String beanNameOf(MethodInvocation invocation) {
 		if (((ProxyMethodInvocation) invocation).getUserAttribute(BEAN_NAME_ATTRIBUTE) instanceof String beanName) {
 			return beanName;
 		}
@@ -98,7 +99,7 @@ final class CallOrigin {
 	 * Records an attempt to run the call, and returns {@code true} for the first attempt
 	 * or {@code false} for a retry.
 	 */
-	boolean beginAttempt() {
+	public boolean beginAttempt() {
 		return !this.attempted.getAndSet(true);
 	}
 

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.method;
 
 import java.lang.annotation.Annotation;
 import java.lang.reflect.Method;
@@ -33,7 +33,7 @@ public record LockAnnotation(Class<? extends Annotation> type, BeanFactory beans
 	 * Returns whether the method, or a method that it overrides, has the annotation,
 	 * directly or as a meta-annotation.
 	 */
-	boolean isPresentOn(Method method) {
+	public boolean isPresentOn(Method method) {
 		return AnnotatedElementUtils.hasAnnotation(method, this.type);
 	}
 
@@ -43,7 +43,7 @@ public record LockAnnotation(Class<? extends Annotation> type, BeanFactory beans
 	 * @throws IllegalStateException if the annotation is invalid or cannot be applied to
 	 * the method
 	 */
-	LockedMethod parse(Method declared, Class<?> beanClass) {
+	public LockedMethod parse(Method declared, Class<?> beanClass) {
 		Method method = AopUtils.getMostSpecificMethod(declared, beanClass);
 		try {
 			return new LockedMethod(method, this.type, this.environment, this.beans);

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.fence;
 
 import java.sql.Connection;
 import java.sql.DatabaseMetaData;

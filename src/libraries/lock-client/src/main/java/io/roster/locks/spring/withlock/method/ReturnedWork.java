@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.method;
 
 import java.lang.reflect.Method;
 import java.util.Arrays;
@@ -25,7 +25,7 @@ import org.springframework.util.ClassUtils;
  * released. The declared type is checked at the start. A type such as {@code Object} or
  * {@code ResponseEntity<?>} shows nothing, so the results are checked as well.
  */
-final class ReturnedWork {
+public final class ReturnedWork {
 
 	private static final Logger log = LoggerFactory.getLogger(ReturnedWork.class);
 
@@ -127,7 +127,7 @@ final class ReturnedWork {
 	/**
 	 * Warns if the declared return type carries work. Called once, at the start.
 	 */
-	void checkDeclaration() {
+	public void checkDeclaration() {
 		Warnings.check(() -> {
 			Class<?> work = findDeclaredWork();
 			if (work != null && !this.isIntended) {
@@ -140,7 +140,7 @@ final class ReturnedWork {
 	 * Warns about the first result that carries work, unless the declaration shows it.
 	 * @param result the return value, or a value of the returned future or publisher
 	 */
-	void checkResult(@Nullable Object result) {
+	public void checkResult(@Nullable Object result) {
 		Warnings.check(() -> {
 			Object content = unwrap(result);
 			if (this.isIntended || content == null || !hasWorkLeft(content)) {

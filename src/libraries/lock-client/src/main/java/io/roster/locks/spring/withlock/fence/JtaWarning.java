@@ -1,9 +1,10 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.fence;
 
 import java.util.Collections;
 import java.util.Map;
 import java.util.WeakHashMap;
 
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -27,7 +28,7 @@ final class JtaWarning {
 	private JtaWarning() {
 	}
 
-	static void logOnceIfUnderJta(OpenTransaction transaction, LockedMethod method) {
+	static void logOnceIfUnderJta(FencedTransaction transaction, LockedMethod method) {
 		if (transaction.isJta() && WARNED_METHODS.put(method, true) == null) {
 			log.warn("{} is fenced, and runs in a JTA transaction. The token is checked only in the databases that "
 					+ "the caller has already used, so a stale holder can write in any other. {}. If the method writes "

@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.task;
 
 import java.lang.reflect.Method;
 import java.time.Duration;
@@ -9,6 +9,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.locks.client.TaskScope;
+import io.roster.locks.spring.withlock.method.LockAnnotation;
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

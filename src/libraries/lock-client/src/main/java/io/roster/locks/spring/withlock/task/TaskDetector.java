@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.task;
 
 import java.util.Map;
 import java.util.Objects;
@@ -8,6 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
 import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.withlock.method.LockAnnotation;
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.aopalliance.intercept.MethodInvocation;
 
 import org.springframework.aop.framework.AopProxyUtils;
@@ -24,7 +26,7 @@ import org.springframework.util.function.SingletonSupplier;
  * is also missing for a task that is submitted directly to a scheduler, or that calls
  * from another thread.
  */
-final class TaskDetector {
+public final class TaskDetector {
 
 	private static final int CALLS_THAT_MAY_WARN = 100;
 
@@ -44,7 +46,7 @@ final class TaskDetector {
 	 * Creates a detector that looks up the lock client on first use, and caches the
 	 * result.
 	 */
-	TaskDetector(LockAnnotation annotation) {
+	public TaskDetector(LockAnnotation annotation) {
 		this.annotation = annotation;
 		this.client = SingletonSupplier.of(this::findClient)::obtain;
 	}

@@ -1,8 +1,9 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.task;
 
 import java.util.List;
 
 import io.roster.locks.client.TaskScope;
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -12,14 +13,14 @@ import org.springframework.core.env.Environment;
  * Warns if a scheduled method and an ordinary method declare the same lock, but do not
  * exclude each other, because the application has its own tasks.
  */
-final class SeparatedLockWarning {
+public final class SeparatedLockWarning {
 
 	private static final Logger log = LoggerFactory.getLogger(SeparatedLockWarning.class);
 
 	private SeparatedLockWarning() {
 	}
 
-	static void check(List<LockedMethod> methods, Environment environment) {
+	public static void check(List<LockedMethod> methods, Environment environment) {
 		if (!environment.getProperty("roster.locks.client.own-tasks", Boolean.class, false)) {
 			return;
 		}

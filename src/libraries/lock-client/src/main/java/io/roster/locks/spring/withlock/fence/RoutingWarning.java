@@ -1,4 +1,4 @@
-package io.roster.locks.spring.withlock;
+package io.roster.locks.spring.withlock.fence;
 
 import java.util.Collections;
 import java.util.Map;
@@ -6,6 +6,7 @@ import java.util.WeakHashMap;
 
 import javax.sql.DataSource;
 
+import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
