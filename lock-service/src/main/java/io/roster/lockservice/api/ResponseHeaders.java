@@ -86,12 +86,7 @@ class ResponseHeaders implements HandlerInterceptor, WebMvcConfigurer {
 		private static boolean acceptsJson(HttpServletRequest request) throws HttpMediaTypeNotAcceptableException {
 			List<MediaType> acceptedTypes = new HeaderContentNegotiationStrategy()
 				.resolveMediaTypes(new ServletWebRequest(request));
-			for (MediaType accepted : acceptedTypes) {
-				if (JSON.stream().anyMatch(accepted::isCompatibleWith)) {
-					return true;
-				}
-			}
-			return false;
+			return acceptedTypes.stream().anyMatch((accepted) -> JSON.stream().anyMatch(accepted::isCompatibleWith));
 		}
 
 	}

@@ -62,10 +62,7 @@ public class ConfigViews {
 		boolean stale = isBehind || this.tree.isStale();
 		long ageMs = this.tree.ageMillis();
 		RefusalsView refusals = refusals();
-		ApplicationView selectedView = null;
-		if (selected != null) {
-			selectedView = application(selected, isBehind);
-		}
+		ApplicationView selectedView = (selected != null) ? application(selected, isBehind) : null;
 		FoundProperties found = (search != null) ? FoundProperties.search(snapshot, this.tree.root(), search) : null;
 		return new ApplicationsView(Long.toString(snapshot.revision()), stale, ageMs, applications, refusals,
 				this.reports.findMissedValues(), selectedView, found);

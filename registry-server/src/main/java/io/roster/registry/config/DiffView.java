@@ -29,18 +29,9 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 */
 	static DiffView compare(String application, ConfigFile file, ConfigTree tree) {
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
-		file.profiles().forEach((name, values) -> {
-			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
-			Map<String, PropertyNodes> stored = tree.getProperties(PropertyKey.withProfile(application, profile));
-			Set<String> keys = new TreeSet<>(values.keySet());
-			Predicate<String> isReplaced = file.replacedBy(values.keySet());
-			for (String key : stored.keySet()) {
-				if (isReplaced.test(key)) {
-					keys.add(key);
-				}
-			}
-			keys.forEach((key) -> diff.addLine(profile, key, stored.get(key), values.get(key)));
-		});
+		file.profiles()
+			.forEach((name, values) -> diff.addProfile(application, name, values, tree,
+					file.replacedBy(values.keySet())));
 		return diff;
 	}
 
@@ -54,12 +45,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		profiles.addAll(storedProfiles(application, tree));
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
 		for (String name : profiles) {
-			String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
-			Map<String, String> values = file.profiles().getOrDefault(name, Map.of());
-			Map<String, PropertyNodes> stored = tree.getProperties(PropertyKey.withProfile(application, profile));
-			Set<String> keys = new TreeSet<>(values.keySet());
-			keys.addAll(stored.keySet());
-			keys.forEach((key) -> diff.addLine(profile, key, stored.get(key), values.get(key)));
+			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), tree, (key) -> true);
 		}
 		return diff;
 	}
@@ -76,6 +62,18 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 
 	DiffView withWarnings(List<String> messages) {
 		return new DiffView(this.changes, this.unchanged, messages);
+	}
+
+	/**
+	 * A stored property that the values lack is a deletion only if it is replaced.
+	 */
+	private void addProfile(String application, String name, Map<String, String> values, ConfigTree tree,
+			Predicate<String> isReplaced) {
+		String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
+		Map<String, PropertyNodes> stored = tree.getProperties(PropertyKey.withProfile(application, profile));
+		Set<String> keys = new TreeSet<>(values.keySet());
+		keys.addAll(stored.keySet().stream().filter(isReplaced).toList());
+		keys.forEach((key) -> addLine(profile, key, stored.get(key), values.get(key)));
 	}
 
 	/**

@@ -9,6 +9,8 @@ import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.shared.problem.Problem;
+import lombok.AccessLevel;
+import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.Op;
 
 /**
@@ -18,16 +20,13 @@ import org.apache.zookeeper.Op;
  * version of the history znode of its profile, and a guarded step checks these versions.
  * The first step of a profile raises that of another profile of its application instead.
  */
+@RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 public final class StepGuard {
 
 	/** The guard that always holds. */
 	public static final StepGuard NONE = new StepGuard(List.of());
 
 	private final List<Node> folders;
-
-	private StepGuard(List<Node> folders) {
-		this.folders = folders;
-	}
 
 	/**
 	 * Creates the guard against all steps that the tree does not have yet. The tree may

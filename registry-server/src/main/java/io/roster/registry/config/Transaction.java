@@ -107,13 +107,7 @@ final class Transaction {
 			.get(key.key());
 		String currentVersion = (before != null) ? before.version() : null;
 		checkPrecondition(edit, currentVersion);
-		String path;
-		if (before != null) {
-			path = before.node().path();
-		}
-		else {
-			path = context + "/" + key.znodeName();
-		}
+		String path = (before != null) ? before.node().path() : context + "/" + key.znodeName();
 		if (edit.value() != null) {
 			this.values.write(path, edit.value());
 		}

@@ -2,7 +2,6 @@ package io.roster.registry.console;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -75,10 +74,7 @@ class ActivityFeed implements ConsoleFeed {
 
 	@Override
 	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		List<Subscription> subscriptions = new ArrayList<>();
-		for (ActivityLines lines : this.sources) {
-			subscriptions.add(lines.subscribe(events));
-		}
+		List<Subscription> subscriptions = this.sources.stream().map((lines) -> lines.subscribe(events)).toList();
 		return () -> subscriptions.forEach(Subscription::close);
 	}
 

@@ -1,8 +1,8 @@
 package io.roster.registry.access.acl;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
@@ -35,12 +35,9 @@ class AclRounds {
 	AclRounds(AclKeeper keeper, @Qualifier("rosterDiscoveryMirror") Mirror servers,
 			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
 		this.keeper = keeper;
-		List<Subscription> subscriptions = new ArrayList<>();
-		subscriptions.add(keeper.follow(servers, (path) -> true));
-		for (Mirror mirror : services) {
-			subscriptions.add(keeper.follow(mirror, (path) -> true));
-		}
-		this.subscriptions = List.copyOf(subscriptions);
+		this.subscriptions = Stream.concat(Stream.of(servers), services.stream())
+			.map((mirror) -> keeper.follow(mirror, (path) -> true))
+			.toList();
 	}
 
 	/**

@@ -39,10 +39,7 @@ record AclWalk(Znodes znodes) {
 			for (Map.Entry<String, List<ACL>> znode : readAcls(batch).entrySet()) {
 				visitor.visit(znode.getKey(), znode.getValue());
 			}
-			List<CompletableFuture<Reply>> listings = new ArrayList<>();
-			for (String path : batch) {
-				listings.add(this.znodes.list(path));
-			}
+			List<CompletableFuture<Reply>> listings = batch.stream().map(this.znodes::list).toList();
 			for (CompletableFuture<Reply> listing : listings) {
 				TeamStore.awaitReply(listing).nodes().forEach((child) -> paths.add(child.path()));
 			}

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -86,10 +87,7 @@ final class ConsulCheck {
 		if (hasNoType || hasTtlAndProbe) {
 			throw new InvalidRequestException("Check", "A check must have one of TTL, HTTP and TCP.");
 		}
-		State state = ConsulRegistration.parseState(check.text("Status", "critical"));
-		if (state == null) {
-			state = State.CRITICAL;
-		}
+		State state = Objects.requireNonNullElse(ConsulRegistration.parseState(check.text("Status")), State.CRITICAL);
 		long ttlMillis = 0;
 		if (probe == null) {
 			ttlMillis = Math.max(ttl.toMillis(), Probe.MIN_INTERVAL.toMillis());

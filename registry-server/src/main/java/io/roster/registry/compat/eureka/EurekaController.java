@@ -32,7 +32,6 @@ import tools.jackson.databind.JsonNode;
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
-import org.springframework.http.ProblemDetail;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.CookieValue;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -283,15 +282,12 @@ class EurekaController {
 	 * unchanged.
 	 */
 	@ExceptionHandler
-	ResponseEntity<@Nullable ProblemDetail> onProblem(ProblemException ex) {
+	ResponseEntity<?> onProblem(ProblemException ex) {
 		boolean gone = NOT_FOUND_STATUSES.contains(HttpStatus.valueOf(ex.getStatusCode().value()));
 		if (gone) {
 			return ResponseEntity.notFound().build();
 		}
-		return ResponseEntity.status(ex.getStatusCode())
-			.headers(ex.getHeaders())
-			.contentType(MediaType.APPLICATION_PROBLEM_JSON)
-			.body(ex.getBody());
+		return ex.toResponse();
 	}
 
 	/**
@@ -299,10 +295,9 @@ class EurekaController {
 	 * large to be stored.
 	 */
 	@ExceptionHandler
-	ResponseEntity<ProblemDetail> onTooLarge(InstanceTooLargeException ex) {
-		ProblemDetail problem = Problem.INVALID_REQUEST.because("Invalid value: " + ex.getMessage() + ".");
-		problem.setProperty("field", "metadata");
-		return ResponseEntity.badRequest().contentType(MediaType.APPLICATION_PROBLEM_JSON).body(problem);
+	ResponseEntity<Object> onTooLarge(InstanceTooLargeException ex) {
+		String reason = "Invalid value: " + ex.getMessage() + ".";
+		return Problem.INVALID_REQUEST.exception(reason).with("field", "metadata").toResponse();
 	}
 
 }

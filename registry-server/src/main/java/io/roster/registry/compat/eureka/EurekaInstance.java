@@ -129,13 +129,7 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 		String overriddenStatus = status.equals(reportedStatus) ? "UNKNOWN" : status;
 		json.put("status", status).put("overriddenStatus", overriddenStatus);
 		json.put("countryId", 1);
-		ObjectNode lease;
-		if (json.get("leaseInfo") instanceof ObjectNode registeredLease) {
-			lease = registeredLease;
-		}
-		else {
-			lease = json.putObject("leaseInfo");
-		}
+		ObjectNode lease = (json.get("leaseInfo") instanceof ObjectNode stored) ? stored : json.putObject("leaseInfo");
 		lease.put("registrationTimestamp", since)
 			.put(RENEWED_AT, since)
 			.put("evictionTimestamp", 0)

@@ -3,6 +3,7 @@ package io.roster.registry.config.history;
 import java.util.List;
 
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.config.OldVersions;
 import io.roster.registry.config.PropertyKey;
 import io.roster.registry.shared.problem.Problem;
 
@@ -17,6 +18,10 @@ record Refusal(Cause cause, List<PropertyKey> properties) {
 	static final int MAX_NAMED_PROPERTIES = 10;
 
 	static final String MAY_BE_COPY = "another program may have copied or restored its record";
+
+	/** The explanation of {@link Cause#TOO_OLD}. */
+	static final String MAY_BE_FORGOTTEN = "it is older than %d days, and deleted properties are forgotten by then"
+		.formatted(OldVersions.KEPT_AFTER_DELETION.toDays());
 
 	static Refusal of(Cause cause, PropertyKey... properties) {
 		return new Refusal(cause, List.of(properties));

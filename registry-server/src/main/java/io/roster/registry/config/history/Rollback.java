@@ -154,8 +154,7 @@ final class Rollback {
 
 	private static String describe(Refusal gap) {
 		return switch (gap.cause()) {
-			case TOO_OLD -> "it is older than %d days, and deleted properties are forgotten by then"
-				.formatted(OldVersions.KEPT_AFTER_DELETION.toDays());
+			case TOO_OLD -> Refusal.MAY_BE_FORGOTTEN;
 			case RESTORED -> Refusal.MAY_BE_COPY;
 			case TRIMMED, WRITTEN_AGAIN -> gap.properties().get(0) + " was written too often since";
 			case OTHER_PROGRAM -> "another program has changed " + gap.properties().get(0);

@@ -28,9 +28,7 @@ final class Undo {
 	 */
 	static ReversalPlan plan(ApplicationHistory history, Step step, Predicate<String> isLogged, Instant now) {
 		if (OldVersions.mayHaveForgottenSince(step.at(), now)) {
-			throw incomplete(step, Refusal.of(Cause.TOO_OLD),
-					"it is older than %d days, and deleted properties are forgotten by then"
-						.formatted(OldVersions.KEPT_AFTER_DELETION.toDays()));
+			throw incomplete(step, Refusal.of(Cause.TOO_OLD), Refusal.MAY_BE_FORGOTTEN);
 		}
 		// A value shows with its version that its record is no copy. A deletion has none.
 		if (step.changes().stream().allMatch(Step.Change::deleted)

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 
+import lombok.RequiredArgsConstructor;
+
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberStatus;
 import io.roster.ensemble.status.ServerEntry;
@@ -15,6 +17,7 @@ import io.roster.ensemble.status.ServerEntry;
  * Finds the quorum ports that a firewall blocks: such a port stays silent, while its
  * member answers on the client port. Not thread-safe.
  */
+@RequiredArgsConstructor
 final class BlockedPorts {
 
 	/**
@@ -26,10 +29,6 @@ final class BlockedPorts {
 	private final LongSupplier ticker;
 
 	private Map<Integer, Long> suspectedSince = Map.of();
-
-	BlockedPorts(LongSupplier ticker) {
-		this.ticker = ticker;
-	}
 
 	/**
 	 * Records a survey.

@@ -173,7 +173,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		}
 		Role role = report.role();
 		Long epoch = report.epoch();
-		if (role == null || role == Role.UNREACHABLE || epoch == null || epoch < newestEpoch()) {
+		if (role == null || role == Role.UNREACHABLE || epoch == null || epoch < newestEpoch(this.status)) {
 			return null;
 		}
 		return new MemberStatus(member.id(), member.address(), role, member.voter(), epoch, null, null, null, null,
@@ -200,8 +200,8 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		return (member.id() != null) ? this.reports.get(member.id()) : null;
 	}
 
-	private long newestEpoch() {
-		return this.status.members()
+	static long newestEpoch(EnsembleStatus status) {
+		return status.members()
 			.stream()
 			.mapToLong((member) -> Objects.requireNonNullElse(member.epoch(), 0L))
 			.max()

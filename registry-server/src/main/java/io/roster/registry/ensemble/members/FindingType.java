@@ -6,11 +6,14 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
+import lombok.RequiredArgsConstructor;
+
 /**
  * The types of problems that an ensemble can have, each with its cause and its remedy.
  * The commands and the console show these texts. The console's translations use the same
  * codes and placeholders.
  */
+@RequiredArgsConstructor
 enum FindingType {
 
 	NO_QUORUM(Severity.CRITICAL,
@@ -109,12 +112,6 @@ enum FindingType {
 	private final String detail;
 
 	private final String action;
-
-	FindingType(Severity severity, String detail, String action) {
-		this.severity = severity;
-		this.detail = detail;
-		this.action = action;
-	}
 
 	/**
 	 * Returns the code of this type in the API, such as {@code member-down}.

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
@@ -18,6 +17,7 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberStatus;
 import io.roster.registry.shared.ZnodeRoots;
+import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -33,6 +33,7 @@ import tools.jackson.databind.json.JsonMapper;
  * other.
  */
 @Slf4j
+@RequiredArgsConstructor
 final class MemberChanges {
 
 	static final String ROOT = ZnodeRoots.ROSTER + "/members";
@@ -41,9 +42,9 @@ final class MemberChanges {
 
 	private static final int MAX_CHANGES = 200;
 
-	private final JsonMapper json;
-
 	private final Mirror mirror;
+
+	private final JsonMapper json;
 
 	private Map<Integer, Boolean> lastAvailability = Map.of();
 
@@ -65,22 +66,13 @@ final class MemberChanges {
 
 	private final List<MemberChange> pending = new ArrayList<>();
 
-	MemberChanges(Mirror mirror, JsonMapper json) {
-		this.json = json;
-		this.mirror = mirror;
-	}
-
 	/**
 	 * Records the differences between the given survey and the previous one. Changes are
 	 * queued for writing only once there is a quorum. Those observed without a quorum are
 	 * discarded if an ensemble of several voters turns out to be still in the same epoch.
 	 */
 	synchronized void recordSurvey(EnsembleStatus status) {
-		long currentEpoch = status.members()
-			.stream()
-			.mapToLong((member) -> Objects.requireNonNullElse(member.epoch(), 0L))
-			.max()
-			.orElse(0);
+		long currentEpoch = Diagnosis.newestEpoch(status);
 		if (status.quorum() && currentEpoch == this.epoch && status.voters() > 1) {
 			// An epoch ends when its leader loses the quorum, so the quorum was never
 			// lost.
@@ -108,9 +100,7 @@ final class MemberChanges {
 		answers.forEach((member, answering) -> {
 			// A member that has never responded to this replica may still be starting.
 			boolean wasAnswering = this.lastAvailability.getOrDefault(member, false);
-			boolean stopped = wasAnswering && !answering;
-			boolean resumed = !wasAnswering && answering;
-			if (stopped || resumed) {
+			if (answering != wasAnswering) {
 				this.unconfirmed.add(new MemberChange(member, answering, now));
 			}
 		});
@@ -186,9 +176,7 @@ final class MemberChanges {
 		if (previous == null) {
 			return !change.answers();
 		}
-		boolean stopped = previous.answers() && !change.answers();
-		boolean resumed = !previous.answers() && change.answers();
-		return (stopped || resumed) && previous.at().isBefore(change.at());
+		return previous.answers() != change.answers() && previous.at().isBefore(change.at());
 	}
 
 	private @Nullable Node storedZnode() {

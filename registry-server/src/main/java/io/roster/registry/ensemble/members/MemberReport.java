@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 record MemberReport(@Nullable Role role, @Nullable Long epoch, @Nullable LowDisk lowDisk,
 		@Nullable Map<Integer, Integer> blockedPorts) {
 
-	MemberReport(@Nullable Role role, @Nullable Long epoch, @Nullable LowDisk lowDisk) {
-		this(role, epoch, lowDisk, null);
-	}
-
 	/** Returns the quorum port of the given member if it is reported as blocked. */
 	Optional<Integer> blockedPort(int member) {
 		return Optional.ofNullable(this.blockedPorts).map((ports) -> ports.get(member));

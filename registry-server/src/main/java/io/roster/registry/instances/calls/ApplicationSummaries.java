@@ -108,9 +108,7 @@ final class ApplicationSummaries {
 		if (current.reportsTrouble()) {
 			this.reportingTrouble.add(current);
 		}
-		boolean gainedFirstInstance = !isRegistered(before) && isRegistered(current);
-		boolean lostLastInstance = isRegistered(before) && !isRegistered(current);
-		if (gainedFirstInstance || lostLastInstance) {
+		if (isRegistered(before) != isRegistered(current)) {
 			this.registeredNames = null;
 		}
 	}

@@ -143,13 +143,10 @@ final class EventLog {
 	 * Returns the events that are later than a time, oldest first.
 	 */
 	synchronized List<HistoryEvent> findSince(Instant time) {
-		List<HistoryEvent> events = new ArrayList<>();
-		for (EventRecord eventRecord : this.ordered) {
-			if (eventRecord.at().isAfter(time)) {
-				events.add(eventRecord.toHistoryEvent());
-			}
-		}
-		return events;
+		return this.ordered.stream()
+			.filter((each) -> each.at().isAfter(time))
+			.map(EventRecord::toHistoryEvent)
+			.toList();
 	}
 
 	/**

@@ -114,7 +114,7 @@ public final class ClientStates implements AutoCloseable {
 
 	/**
 	 * Returns the version of an instance's record, which lets callers detect a change of
-	 * the {@link #fields} without parsing them.
+	 * the {@link ClientState#fields} without parsing them.
 	 * @param instance an instance from a directory
 	 * @return a number that differs after each change, or 0 if the instance has no record
 	 */
@@ -123,25 +123,11 @@ public final class ClientStates implements AutoCloseable {
 	}
 
 	/**
-	 * Returns whether the records have been loaded, so that {@link #fields} are
-	 * available.
+	 * Returns whether the records have been loaded, so that the states are available.
 	 * @return {@code false} until the records have been read for the first time
 	 */
 	public boolean loaded() {
 		return this.loaded;
-	}
-
-	/**
-	 * Returns the protocol-specific fields of an instance from the mirror, without a
-	 * request to ZooKeeper.
-	 * @param instance an instance from a directory
-	 * @return the fields as they were registered, which are empty if the instance only
-	 * has checks; or {@code null} if the instance no longer exists, or has neither a
-	 * client of another protocol nor checks
-	 */
-	public @Nullable JsonNode fields(Instance instance) {
-		ClientState state = state(instance);
-		return (state != null) ? state.fields() : null;
 	}
 
 	/**
@@ -150,8 +136,8 @@ public final class ClientStates implements AutoCloseable {
 	 * @return the address, or {@code null} if the instance has no second address
 	 */
 	public @Nullable String ipAddress(Instance instance) {
-		JsonNode fields = isOfEureka(instance) ? fields(instance) : null;
-		return (fields != null) ? ipAddressIn(fields, instance.address()) : null;
+		ClientState state = isOfEureka(instance) ? state(instance) : null;
+		return (state != null) ? ipAddressIn(state.fields(), instance.address()) : null;
 	}
 
 	/**
@@ -186,7 +172,8 @@ public final class ClientStates implements AutoCloseable {
 	 * Returns the latest client state of an instance from the mirror, without a request
 	 * to ZooKeeper.
 	 * @param instance an instance from a directory
-	 * @return the state, or {@code null} if the instance has no {@link #fields}
+	 * @return the state, or {@code null} if the instance no longer exists, or has neither
+	 * a client of another protocol nor checks
 	 */
 	public @Nullable ClientState state(Instance instance) {
 		String id = instance.registrationId();
@@ -243,7 +230,7 @@ public final class ClientStates implements AutoCloseable {
 	 */
 	public boolean keepsOperatorEdits(Instance instance) {
 		Problem.requireLoaded(this.loaded, this.records::refusal);
-		return fields(instance) != null;
+		return state(instance) != null;
 	}
 
 	/**

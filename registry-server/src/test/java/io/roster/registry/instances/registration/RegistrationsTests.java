@@ -349,7 +349,7 @@ class RegistrationsTests {
 		register(one, key, said("detailed", InstanceStatus.UP, Map.of()));
 		Instance instance = only("detailed");
 		await().atMost(BOUND).until(() -> other.states.version(instance) > 0);
-		assertThat(other.states.fields(instance)).isEqualTo(fields());
+		assertThat(other.states.state(instance)).extracting(ClientStates.ClientState::fields).isEqualTo(fields());
 		assertThat(instance.metadata()).isEmpty();
 	}
 

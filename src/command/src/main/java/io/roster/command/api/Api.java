@@ -2,6 +2,7 @@ package io.roster.command.api;
 
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
+import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import com.grack.nanojson.JsonParser;
 import com.grack.nanojson.JsonParserException;
@@ -83,6 +85,13 @@ public final class Api {
 	 */
 	public static List<JsonObject> entries(JsonObject response, String list) {
 		return response.getArray(list).stream().map(JsonObject.class::cast).toList();
+	}
+
+	/**
+	 * Returns the texts in the named array, or none if the response lacks the array.
+	 */
+	public static List<String> texts(JsonObject response, String list) {
+		return response.getArray(list, new JsonArray()).stream().map(String::valueOf).toList();
 	}
 
 	/**
@@ -214,7 +223,19 @@ public final class Api {
 	 * the response regardless of its status.
 	 */
 	public static Response exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
-		return UrlConnectionClient.exchange(connection, body);
+		if (!connection.getRequestMethod().equals("GET")) {
+			String json = (body != null) ? JsonWriter.string(body) : "";
+			byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
+			connection.setRequestProperty("Content-Type", "application/json");
+			connection.setDoOutput(true);
+			// Streaming mode prevents Java from resending the request if the connection
+			// breaks.
+			connection.setFixedLengthStreamingMode(bytes.length);
+			try (OutputStream out = connection.getOutputStream()) {
+				out.write(bytes);
+			}
+		}
+		return Response.read(connection);
 	}
 
 	/**

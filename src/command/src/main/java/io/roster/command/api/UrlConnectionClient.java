@@ -1,14 +1,10 @@
 package io.roster.command.api;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 
-import com.grack.nanojson.JsonWriter;
-import io.roster.command.api.Api.Response;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,22 +40,6 @@ final class UrlConnectionClient {
 			connection.setRequestProperty("Authorization", "Bearer " + this.key);
 		}
 		return connection;
-	}
-
-	static Response exchange(HttpURLConnection connection, @Nullable Map<String, ?> body) throws IOException {
-		if (!connection.getRequestMethod().equals("GET")) {
-			String json = (body != null) ? JsonWriter.string(body) : "";
-			byte[] bytes = json.getBytes(StandardCharsets.UTF_8);
-			connection.setRequestProperty("Content-Type", "application/json");
-			connection.setDoOutput(true);
-			// Streaming mode prevents Java from resending the request if the connection
-			// breaks.
-			connection.setFixedLengthStreamingMode(bytes.length);
-			try (OutputStream out = connection.getOutputStream()) {
-				out.write(bytes);
-			}
-		}
-		return Response.read(connection);
 	}
 
 }

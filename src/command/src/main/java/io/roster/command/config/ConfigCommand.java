@@ -212,12 +212,7 @@ public final class ConfigCommand extends Subcommand {
 		if (version == null) {
 			return (history.size() > 1) ? history.get(1) : null;
 		}
-		for (JsonObject entry : history) {
-			if (entry.getString("version").equals(version)) {
-				return entry;
-			}
-		}
-		return null;
+		return history.stream().filter((entry) -> entry.getString("version").equals(version)).findFirst().orElse(null);
 	}
 
 	private static Api.Response readVersions(Api api, String application, String key) {

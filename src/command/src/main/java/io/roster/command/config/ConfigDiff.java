@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.terminal.Terminal;
@@ -78,7 +77,7 @@ public record ConfigDiff(String application, JsonObject json) {
 
 	/** Returns the server's warnings about the file. */
 	List<String> warnings() {
-		return this.json.getArray("warnings", new JsonArray()).stream().map(String::valueOf).toList();
+		return Api.texts(this.json, "warnings");
 	}
 
 	/**

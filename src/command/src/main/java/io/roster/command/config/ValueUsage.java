@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
 import io.roster.command.terminal.Terminal;
 
 /**
@@ -74,7 +75,7 @@ public record ValueUsage(JsonObject json) {
 	 * elements of the application's own list.
 	 */
 	List<String> warnings() {
-		return this.json.getArray("warnings", new JsonArray()).stream().map(String::valueOf).toList();
+		return Api.texts(this.json, "warnings");
 	}
 
 	/**

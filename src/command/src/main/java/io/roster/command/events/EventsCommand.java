@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 
@@ -257,10 +258,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		for (Event event : events) {
 			List<String> key = List.of(event.name(), event.text());
 			// Remove and reinsert the entry to move its row to the end.
-			List<Event> occurrences = lines.remove(key);
-			if (occurrences == null) {
-				occurrences = new ArrayList<>();
-			}
+			List<Event> occurrences = Objects.requireNonNullElseGet(lines.remove(key), ArrayList::new);
 			occurrences.add(event);
 			lines.put(key, occurrences);
 		}

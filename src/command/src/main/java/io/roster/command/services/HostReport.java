@@ -95,23 +95,16 @@ record HostReport(JsonObject json) {
 	 * {@code OUT_OF_SERVICE} of an operator.
 	 */
 	int countLeftOutOfService() {
-		int count = 0;
-		for (JsonObject entry : withOutcome("UNCHANGED")) {
-			JsonObject instance = entry.getObject("instance");
-			if ("OUT_OF_SERVICE".equals(instance.getString("status")) && instance.getObject("statusSetting") != null) {
-				count++;
-			}
-		}
-		return count;
+		return (int) leftAlone().filter((instance) -> "OUT_OF_SERVICE".equals(instance.getString("status")))
+			.filter((instance) -> instance.getObject("statusSetting") != null)
+			.count();
 	}
 
 	/**
 	 * Returns the instances that were left alone with a status that no operator has set.
 	 */
 	List<String> leftWithOwnStatus() {
-		return withOutcome("UNCHANGED").stream()
-			.map((entry) -> entry.getObject("instance"))
-			.filter((instance) -> instance.getObject("statusSetting") == null)
+		return leftAlone().filter((instance) -> instance.getObject("statusSetting") == null)
 			.map((instance) -> instance.getString("name") + " " + Instances.address(instance))
 			.toList();
 	}
@@ -130,6 +123,10 @@ record HostReport(JsonObject json) {
 			.filter((instance) -> !"UP".equals(instance.getString("status")))
 			.map((instance) -> instance.getString("name") + " " + Instances.address(instance))
 			.toList();
+	}
+
+	private Stream<JsonObject> leftAlone() {
+		return withOutcome("UNCHANGED").stream().map((entry) -> entry.getObject("instance"));
 	}
 
 	private String summary() {

@@ -3,8 +3,8 @@ package io.roster.command.status;
 import java.util.ArrayList;
 import java.util.List;
 
-import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
+import io.roster.command.api.Api;
 import io.roster.command.config.ValueUsage;
 import io.roster.command.terminal.Names;
 import io.roster.command.terminal.ProblemMessage;
@@ -35,17 +35,13 @@ record MissedValues(JsonObject json) {
 	private static ProblemMessage describeApplication(JsonObject application) {
 		int count = application.getInt("instanceCount");
 		String subject = (count == 1) ? "1 instance has" : count + " instances have";
-		List<String> instances = getStrings(application, "instances");
+		List<String> instances = Api.texts(application, "instances");
 		String pronoun = (count == 1) ? "it" : "them";
 		String restarted = instances.isEmpty() ? pronoun : Names.abbreviated(instances, count);
-		String keys = Names.abbreviated(getStrings(application, "keys"), application.getInt("keyCount"));
+		String keys = Names.abbreviated(Api.texts(application, "keys"), application.getInt("keyCount"));
 		return new ProblemMessage("%s: %s started without stored values. Restart %s."
 			.formatted(application.getString("name"), subject, restarted),
 				"Other values may still be in use for " + keys + ".");
-	}
-
-	private static List<String> getStrings(JsonObject from, String field) {
-		return from.getArray(field, new JsonArray()).stream().map(String::valueOf).toList();
 	}
 
 }

@@ -320,12 +320,10 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			isGone = response.isProblem("lock-service-unreachable") && response.problem().getBoolean("gone");
 			locks = response.requireCurrent();
 			for (JsonObject deadlock : Api.entries(api.get("/lock-service/deadlocks"), "deadlocks")) {
-				List<String> names = getStrings(deadlock, "locks");
+				List<String> names = Api.texts(deadlock, "locks");
 				deadlocked.addAll(names);
-				addFinding(CRITICAL,
-						"Deadlock: %s wait for each other. The locks: %s.".formatted(
-								String.join(", ", getStrings(deadlock, "owners")),
-								Locks.displayName(String.join(", ", names))));
+				addFinding(CRITICAL, "Deadlock: %s wait for each other. The locks: %s.".formatted(
+						String.join(", ", Api.texts(deadlock, "owners")), Locks.displayName(String.join(", ", names))));
 			}
 		}
 		catch (Failure ex) {
@@ -360,10 +358,6 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			waiters = totals.getInt("waiting");
 		}
 		return "%d held, %d waiting".formatted(holders, waiters);
-	}
-
-	private static List<String> getStrings(JsonObject from, String field) {
-		return from.getArray(field).stream().map(String::valueOf).toList();
 	}
 
 	private static String describeLongWait(String holder, List<JsonObject> locks) {

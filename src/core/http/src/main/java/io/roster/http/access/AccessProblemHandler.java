@@ -90,9 +90,7 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		if (PathFirewall.hasSemicolon(request)) {
 			reason = "A semicolon in a name must be percent-encoded. A proxy may have decoded it.";
 		}
-		ProblemDetail problem = AccessProblem.INVALID_REQUEST.because(reason);
-		problem.setProperty("field", "path");
-		write(response, problem);
+		write(response, AccessProblem.INVALID_REQUEST.because(reason, "field", "path"));
 	}
 
 	/**
