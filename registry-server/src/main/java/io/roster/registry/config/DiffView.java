@@ -29,9 +29,10 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 */
 	static DiffView compare(String application, ConfigFile file, ConfigTree tree) {
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
-		file.profiles()
-			.forEach((name, values) -> diff.addProfile(application, name, values, tree,
-					file.replacedBy(values.keySet())));
+		file.profiles().forEach((name, values) -> {
+			Predicate<String> isReplaced = file.replacedBy(values.keySet());
+			diff.addProfile(application, name, values, tree, isReplaced);
+		});
 		return diff;
 	}
 

@@ -154,7 +154,7 @@ record RegistrationBody(
 		HealthCheck toCheck(InstanceData data, Duration removal) {
 			boolean isHttp = this.http != null;
 			boolean isTcp = Boolean.TRUE.equals(this.tcp);
-			boolean hasExactlyOneType = (isHttp && !isTcp) || (isTcp && !isHttp);
+			boolean hasExactlyOneType = isHttp != isTcp;
 			if (!hasExactlyOneType) {
 				throw new InvalidRequestException("check",
 						"check must have either http, with a path such as /health, or tcp, with the value true.");

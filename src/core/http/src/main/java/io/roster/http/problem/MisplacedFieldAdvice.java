@@ -5,7 +5,6 @@ import java.lang.reflect.Type;
 import java.util.HashSet;
 import java.util.Set;
 
-import com.fasterxml.jackson.annotation.JsonProperty;
 import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
@@ -61,7 +60,7 @@ class MisplacedFieldAdvice extends RequestBodyAdviceAdapter {
 	private void rejectMisplacedFields(Class<?> bodyType, @Nullable Object body) {
 		Set<String> ignored = ignoredQueryParameters();
 		for (RecordComponent field : bodyType.getRecordComponents()) {
-			String name = jsonName(field);
+			String name = UnreadableBody.jsonName(field.getAccessor());
 			if (ignored.contains(name) && isMissing(name, body)) {
 				throw new InvalidRequestException(name,
 						"'%s' belongs in the JSON body, and not in the query string.".formatted(name));
@@ -84,14 +83,6 @@ class MisplacedFieldAdvice extends RequestBodyAdviceAdapter {
 			}
 		}
 		return names;
-	}
-
-	private static String jsonName(RecordComponent field) {
-		JsonProperty property = field.getAccessor().getAnnotation(JsonProperty.class);
-		if (property == null || property.value().isEmpty()) {
-			return field.getName();
-		}
-		return property.value();
 	}
 
 	private boolean isMissing(String field, @Nullable Object body) {

@@ -1,6 +1,8 @@
 package io.roster.http.problem;
 
+import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Field;
+import java.lang.reflect.Member;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -74,10 +76,13 @@ final class UnreadableBody {
 		return "";
 	}
 
-	private static String jsonName(Field field) {
-		JsonProperty renamed = field.getAnnotation(JsonProperty.class);
+	/**
+	 * Returns the name in JSON of a field, or of the accessor of a record's component.
+	 */
+	static <T extends AnnotatedElement & Member> String jsonName(T member) {
+		JsonProperty renamed = member.getAnnotation(JsonProperty.class);
 		if (renamed == null || renamed.value().isEmpty()) {
-			return field.getName();
+			return member.getName();
 		}
 		return renamed.value();
 	}
