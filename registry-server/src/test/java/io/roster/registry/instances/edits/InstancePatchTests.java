@@ -1,5 +1,7 @@
 package io.roster.registry.instances.edits;
 
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.net.http.HttpResponse;
 import java.time.Duration;
 
@@ -61,6 +63,52 @@ class InstancePatchTests extends AbstractRegistryTests {
 		assertThat(data(id).get("id")).isEqualTo(before.get("id"));
 		assertThat(data(id).get("registrationTimeUTC")).isEqualTo(before.get("registrationTimeUTC"));
 		assertThat(payload(id).get("@class")).isEqualTo(before.get("payload").get("@class"));
+	}
+
+	@Test
+	void aWeightOutlastsHeartbeatsButNotANewRegistration() throws Exception {
+		String body = "{\"address\":\"127.0.0.1\",\"port\":9001,\"metadata\":{\"weight\":\"1\"},\"ttl\":\"60s\"}";
+		String id = register("beating", body);
+		assertThat(patch("beating", id, "{\"metadata\":{\"weight\":\"3\"}}").statusCode()).isEqualTo(200);
+		assertThat(this.api.send("PUT", "/api/v1/services/beating/instances/" + id + "/heartbeat").statusCode())
+			.isEqualTo(200);
+		assertThat(weight(id)).isEqualTo("3");
+		assertThat(weight(register("beating", body))).isEqualTo("1");
+	}
+
+	@Test
+	void theWeightOfACheckedInstanceStaysUntilItDeregisters() throws Exception {
+		try (ServerSocket socket = new ServerSocket(0, 50, InetAddress.getByName("127.0.0.1"))) {
+			String body = """
+					{"address":"127.0.0.1","port":%d,"metadata":{"weight":"1"},"check":{"http":"/health"}}"""
+				.formatted(socket.getLocalPort());
+			String first = register("probed", body);
+			assertThat(patch("probed", first, "{\"metadata\":{\"weight\":\"3\"}}").statusCode()).isEqualTo(200);
+			String second = register("probed", body);
+			assertThat(weight(second)).isEqualTo("3");
+			deregister("probed", second);
+			String third = register("probed", body);
+			assertThat(weight(third)).isEqualTo("1");
+			deregister("probed", third);
+		}
+	}
+
+	private String register(String service, String body) throws Exception {
+		String path = "/api/v1/services/" + service;
+		HttpResponse<String> created = this.api.send("POST", path + "/instances", body);
+		assertThat(created.statusCode()).as(created.body()).isEqualTo(201);
+		String id = ApiClient.json(created).get("id").asString();
+		await().atMost(Duration.ofSeconds(30)).until(() -> this.api.get(path).body().contains(id));
+		return id;
+	}
+
+	private void deregister(String service, String id) throws Exception {
+		assertThat(this.api.send("DELETE", "/api/v1/services/" + service + "/instances/" + id).statusCode())
+			.isEqualTo(204);
+	}
+
+	private String weight(String id) throws Exception {
+		return payload(id).at("/metadata/weight").asString();
 	}
 
 	@Test

@@ -2,10 +2,19 @@ package io.roster.config.spring;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 
+import io.roster.coordination.Coordination;
+import io.roster.discovery.Instance;
+import io.roster.discovery.InstanceEdit;
+import io.roster.discovery.InstanceEditor;
+import io.roster.discovery.directory.Directory;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
@@ -34,6 +43,7 @@ import org.springframework.core.env.PropertySource;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** A web application that starts with an imported file, and then gets changes. */
 @ExtendWith(OutputCaptureExtension.class)
@@ -104,6 +114,25 @@ class ConfigTrialTests {
 		String key = "spring.cloud.zookeeper.discovery.metadata.weight";
 		operator.push(key + "=3");
 		assertThat(operator.shown(key)).startsWith("unknown");
+	}
+
+	@Test
+	void aPushedWeightIsRegisteredUnlessAnOperatorHasSetAnother() throws Exception {
+		String metadata = "spring.cloud.zookeeper.discovery.metadata.";
+		operator.push(metadata + "weight=2");
+		Instance pushed = awaitShop((instance) -> instance.weight() == 2);
+		new InstanceEditor(shop.getBean(Coordination.class)).edit(pushed, new InstanceEdit(null, Map.of("weight", "7")))
+			.get(30, TimeUnit.SECONDS);
+		operator.push(metadata + "weight=4", metadata + "rack=r1");
+		assertThat(awaitShop((instance) -> instance.metadata().containsKey("rack")).weight()).isEqualTo(7);
+	}
+
+	private static Instance awaitShop(Predicate<Instance> condition) {
+		Directory directory = shop.getBean(Directory.class);
+		return await()
+			.until(() -> directory.instances("shop").instances().stream().filter(condition).findFirst(),
+					Optional::isPresent)
+			.orElseThrow();
 	}
 
 	@Test
