@@ -4,6 +4,7 @@ import java.net.URI;
 import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Route;
 import io.roster.acceptance.Http;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
 
@@ -160,6 +162,11 @@ interface ServiceScenes {
 		JsonNode instance = Http.get(bikesvc()).json().path("instances").path(1);
 		String place = "127.0.0.1:" + instance.path("port").asInt();
 		patch(instance.path("id").asString(), "{\"status\":\"DRAINING\",\"reason\":\"a new disk\"}");
+		// The application can keep only a status that it has read before the deletion.
+		URI ownView = URI.create("http://" + place + "/actuator/roster/bikesvc");
+		Awaitility.await("the status in the application")
+			.atMost(Duration.ofSeconds(30))
+			.until(() -> Http.get(ownView).body().contains("DRAINING"));
 		Http.delete(bikesvc().resolve("/api/v1/znodes?force=true&path=" + instance.path("path").asString()));
 		for (int i = 0; i < 200; i++) {
 			Http.put(bikesvc().resolve("/api/v1/config/many/changes"), "{\"value\":\"" + i + "\"}");
