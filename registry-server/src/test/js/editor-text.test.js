@@ -85,17 +85,19 @@ test('the text of a profile is compared with the application to name its profile
 
 test('comments differ from values, names and separators that look like them', async () => {
   const cases = [
-    ['# one\na=1', { a: '1' }, true],
-    ['a=1\n  ! two', { a: '1' }, true],
-    ['a: 1 # one', { a: '1' }, true],
-    ['a=x #y\\\n  # z', { a: 'x #y# z' }, false],
-    ["a: 'x #y'\nb: |\n  # z", { a: 'x #y', b: '# z' }, false],
-    ['a:\n  !!str 1', { a: '1' }, false],
-    ['m.a\\ #b=1', { 'm.a #b': '1' }, false],
-    ['a=1\n#---\nb=1\n!---\nc=1', { a: '1', b: '1', c: '1' }, false],
+    ['PROPERTIES', '# one\na=1', { a: '1' }, true],
+    ['PROPERTIES', 'a=1\n  ! two', { a: '1' }, true],
+    ['PROPERTIES', '# "old" colour\ncolor=#fff', { color: '#fff' }, true],
+    ['PROPERTIES', 'a=C:\\\\\n# the drive', { a: 'C:\\' }, true],
+    ['PROPERTIES', 'a=x #y\\\n  # z', { a: 'x #y# z' }, false],
+    ['PROPERTIES', 'm.a\\ #b=1', { 'm.a #b': '1' }, false],
+    ['PROPERTIES', 'a=1\n#---\nb=1\n!---\nc=1', { a: '1', b: '1', c: '1' }, false],
+    ['YAML', 'a: C:\\ # the drive', { a: 'C:\\' }, true],
+    ['YAML', "a: 'x #y'\nb: |\n  # z", { a: 'x #y', b: '# z' }, false],
+    ['YAML', 'a:\n  !!str 1', { a: '1' }, false],
   ];
-  for (const [text, values, expected] of cases) {
-    answerWith(fileWith(values));
+  for (const [format, text, values, expected] of cases) {
+    answerWith({ ...fileWith(values), format });
     assert.equal((await parseText('shop', text)).hasComments, expected, text);
   }
 });

@@ -8,8 +8,11 @@ const ESCAPES = { '\\': '\\\\', '\n': '\\n', '\r': '\\r', '\t': '\\t' };
 /** Backslashes, and what is invisible or would be changed by a text area or by the parser. */
 const NEEDS_ESCAPE = /\\|(?! )[\p{C}\p{Z}]| $/gu;
 
-/** The beginning of a comment in either format, or a part of a value that looks like one. */
-const COMMENT = /(?!^[#!]---\s*$)(?:(?<=^|(?<!\\)\s)#|^[ \t]*!(?!!\w))[^"'\\\n]*/gm;
+/** The beginning of a YAML comment, or a part of a value that looks like one. */
+const YAML_COMMENT = /(?<=^|\s)#[^"'\\\n]*/g;
+
+/** A comment in properties. A separator of documents is none, nor is a line that continues a value. */
+const PROPERTIES_COMMENT = /(?<!(?<!\\)(?:\\\\)*\\\n)^(?![#!]---[ \t]*$)[ \t\f]*[#!]/m;
 
 /** The messages for the causes of the server's problems. */
 const MESSAGES = { DUPLICATE: 'editor.twice', NESTED_YAML: 'editor.mixed' };
@@ -51,9 +54,9 @@ async function compareText(application, text, signal) {
   const path = apiPath`config/${application}/file/diff?unique=true&checkProperties=true`;
   const body = { text };
   try {
-    const { changes, unchanged, warnings = [] } = await callApi('POST', path, { body, signal });
+    const { changes, unchanged, warnings = [], format } = await callApi('POST', path, { body, signal });
     const lines = [...changes, ...unchanged].filter(({ value }) => value !== undefined);
-    return { lines, warnings };
+    return { lines, warnings, format };
   } catch (error) {
     const { field, cause, line, firstLine, key } = error.problem ?? {};
     if (field === 'profile' && application.includes(',')) {
@@ -71,9 +74,9 @@ async function compareText(application, text, signal) {
   }
 }
 
-function hasComments(text, values) {
+function hasYamlComments(text, values) {
   const allValues = [...values.values()].join('\n');
-  return (text.match(COMMENT) ?? []).some((comment) => !allValues.includes(comment.trim()));
+  return (text.match(YAML_COMMENT) ?? []).some((comment) => !allValues.includes(comment.trim()));
 }
 
 /**
@@ -82,12 +85,14 @@ function hasComments(text, values) {
  * property profiles. An error has the property line, if the line is known.
  */
 export async function parseText(application, text, signal) {
-  const { lines, warnings } = await compareText(application, text, signal);
+  const { lines, warnings, format } = await compareText(application, text, signal);
   const profiles = new Set(lines.map(({ profile }) => profile).filter(Boolean));
   if (profiles.size > 0) {
     const error = errorInLine('editor.profile', lineOfProfile(text));
     throw Object.assign(error, { profiles: [...profiles] });
   }
   const values = new Map(lines.map(({ key, value }) => [key, value]));
-  return { values, warnings, hasComments: hasComments(text, values) };
+  const hasComments =
+    format === 'PROPERTIES' ? PROPERTIES_COMMENT.test(text) : hasYamlComments(text, values);
+  return { values, warnings, hasComments };
 }

@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.file.ConfigFile;
+import io.roster.registry.config.file.FileFormat;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -20,7 +21,8 @@ import org.jspecify.annotations.Nullable;
 public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		@Schema(description = "What is stored as it is in the file") List<Line> unchanged,
 		@Schema(description = "What acts differently than in Spring Cloud Config Server",
-				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings) {
+				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings,
+		@Schema(description = "The format in which the file was read. Only with checkProperties") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FileFormat format) {
 
 	/**
 	 * Compares a file with the stored values. A stored property that the file lacks is
@@ -28,7 +30,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * spelling or a shorter list.
 	 */
 	static DiffView compare(String application, ConfigFile file, ConfigTree tree) {
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null);
 		file.profiles().forEach((name, values) -> {
 			Predicate<String> isReplaced = file.replacedBy(values.keySet());
 			diff.addProfile(application, name, values, tree, isReplaced);
@@ -44,7 +46,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
 		profiles.addAll(storedProfiles(application, tree));
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null);
 		for (String name : profiles) {
 			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), tree, (key) -> true);
 		}
@@ -62,7 +64,11 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	}
 
 	DiffView withWarnings(List<String> messages) {
-		return new DiffView(this.changes, this.unchanged, messages);
+		return new DiffView(this.changes, this.unchanged, messages, this.format);
+	}
+
+	DiffView withFormat(@Nullable FileFormat format) {
+		return new DiffView(this.changes, this.unchanged, this.warnings, format);
 	}
 
 	/**

@@ -20,23 +20,34 @@ record FileBody(@Schema(description = "The file.", example = "ride.price: 2.75")
 	/**
 	 * Parses the text as a configuration file, rejecting a missing or invalid text.
 	 * @param unique whether to reject a YAML document with two values for a property
-	 * @param checkProperties whether to reject the {@link PropertiesMistakes}
 	 */
-	ConfigFile read(boolean unique, boolean checkProperties) {
+	ConfigFile read(boolean unique) {
+		if (unique) {
+			YamlDuplicates.reject(requireText(), this.format);
+		}
+		return ConfigFile.read(requireText(), this.format);
+	}
+
+	/**
+	 * Rejects the {@link PropertiesMistakes}, and returns this file with its format.
+	 */
+	FileBody withCheckedProperties() {
+		String content = requireText();
+		FileFormat actualFormat = (this.format != null) ? this.format : FileFormat.detectWithEscapes(content);
+		if (actualFormat != FileFormat.PROPERTIES) {
+			return new FileBody(content, actualFormat);
+		}
+		PropertiesMistakes.find(content).ifPresent(FileBody::reject);
+		// Without a final line break, Spring Boot puts a last name without a value into
+		// the next line.
+		return new FileBody(content + "\n", actualFormat);
+	}
+
+	private String requireText() {
 		if (this.text == null) {
 			throw new InvalidRequestException("text", "text is missing: the content of a YAML or properties file.");
 		}
-		FileFormat actualFormat = this.format;
-		if (checkProperties && actualFormat == null) {
-			actualFormat = FileFormat.detectWithEscapes(this.text);
-		}
-		if (checkProperties && actualFormat == FileFormat.PROPERTIES) {
-			PropertiesMistakes.find(this.text).ifPresent(FileBody::reject);
-		}
-		if (unique) {
-			YamlDuplicates.reject(this.text, actualFormat);
-		}
-		return ConfigFile.read(this.text, actualFormat);
+		return this.text;
 	}
 
 	private static void reject(PropertiesMistakes.Mistake mistake) {

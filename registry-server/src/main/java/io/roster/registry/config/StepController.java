@@ -77,11 +77,12 @@ class StepController {
 					example = "true") @RequestParam(defaultValue = "false") boolean checkProperties,
 			HttpServletRequest request) {
 		String valid = PropertyKey.requireValidApplication(application);
-		ConfigFile file = body.read(unique, checkProperties);
+		FileBody checked = checkProperties ? body.withCheckedProperties() : body;
+		ConfigFile file = checked.read(unique);
 		return compareAndValidate(valid, () -> {
 			DiffView diff = DiffView.compare(valid, file, this.tree);
 			requireNoProblems(valid, file, diff);
-			return diff.withWarnings(file.warnings(valid));
+			return diff.withWarnings(file.warnings(valid)).withFormat(checkProperties ? checked.format() : null);
 		}, request);
 	}
 

@@ -203,6 +203,14 @@ class ConfigStepTests extends AbstractServerTests {
 	}
 
 	@Test
+	void theEditorLearnsTheFormatAndTheLastLine() throws Exception {
+		assertThat(ApiClient.json(editorDiff("a=1")).path("format").asString()).isEqualTo("PROPERTIES");
+		assertThat(ApiClient.json(editorDiff("a: 1")).path("format").asString()).isEqualTo("YAML");
+		assertThat(ApiClient.json(diff("twice", "a=1")).has("format")).isFalse();
+		assertThat(ApiClient.json(editorDiff("a=1\nb=2\n}")).path("line").asInt()).isEqualTo(3);
+	}
+
+	@Test
 	void uniqueAloneChecksOnlyYaml() throws Exception {
 		String path = "/api/v1/config/twice/file/diff?unique=true";
 		assertThat(this.api.send("POST", path, ApiClient.body("text", "a=1\na=2")).statusCode()).isEqualTo(200);
