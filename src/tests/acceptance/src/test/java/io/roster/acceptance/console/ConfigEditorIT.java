@@ -274,9 +274,10 @@ class ConfigEditorIT extends AbstractConfigConsole {
 	void aColleaguesChangesStayOrAreShown() {
 		write("shared", Map.of("mine", "1", "theirs", "1", "both", "1", "dropped", "1", "gone", "1"));
 		try (ConsolePage console = edit("shared")) {
+			text(console).fill("mine=2\ntheirs=1\nboth=2\ngone=1\nfresh=2");
 			write("shared", Map.of("theirs", "bob", "both", "bob", "dropped", "bob", "new", "bob"));
 			send("shared", List.of(Map.of("key", "gone", "delete", true)));
-			review(console, "mine=2\ntheirs=1\nboth=2\ngone=1\nfresh=2");
+			console.button("Show the difference").click();
 			Locator conflicts = console.dialog().locator(".conflict li");
 			assertThat(conflicts).containsText(new String[] { "both", "dropped" });
 			assertThat(conflicts.first()).containsText("Written by bob");
