@@ -43,6 +43,8 @@ final class ScriptedMember {
 	/** Without a container, the script's background jobs would outlive it. */
 	private final List<ProcessHandle> jobs = new ArrayList<>();
 
+	private List<String> overrides = List.of();
+
 	private @Nullable Process script;
 
 	private ScriptedMember(int ordinal, Ensemble ensemble, Path folder) {
@@ -56,6 +58,20 @@ final class ScriptedMember {
 		return IntStream.range(0, size)
 			.mapToObj((ordinal) -> new ScriptedMember(ordinal, ensemble, folder.resolve("zookeeper-" + ordinal)))
 			.toList();
+	}
+
+	/** Overrides only these lines of {@code zoo.cfg}, from the next start on. */
+	void configure(String... lines) {
+		this.overrides = List.of(lines);
+	}
+
+	/** Returns this member's line in {@code zoo.cfg}, with this port for followers. */
+	String serverLine(int quorumPort) {
+		return serverLine(this.ordinal, quorumPort);
+	}
+
+	private String serverLine(int member, int quorumPort) {
+		return "server.%d=%s:%d:%d%n".formatted(member + 1, host(member), quorumPort, this.ensemble.electionPort());
 	}
 
 	void start(String... jvmFlags) throws IOException {
@@ -104,10 +120,9 @@ final class ScriptedMember {
 				clientPort=%d
 				""".formatted(host(this.ordinal), this.ensemble.clientPort()));
 		for (int each = 0; each < this.ensemble.size(); each++) {
-			text.append("server.%d=%s:%d:%d%n".formatted(each + 1, host(each), this.ensemble.quorumPort(),
-					this.ensemble.electionPort()));
+			text.append(serverLine(each, this.ensemble.quorumPort()));
 		}
-		return text.toString();
+		return text + String.join("\n", this.overrides);
 	}
 
 	private String script() throws IOException {

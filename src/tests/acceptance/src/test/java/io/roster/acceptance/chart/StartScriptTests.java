@@ -1,11 +1,14 @@
 package io.roster.acceptance.chart;
 
 import java.io.File;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 import org.apache.curator.framework.CuratorFramework;
@@ -20,6 +23,8 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
+import static io.roster.acceptance.chart.Manifests.environment;
+import static io.roster.acceptance.chart.Manifests.map;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -64,6 +69,35 @@ class StartScriptTests {
 		try (CuratorFramework client = connect(emptied)) {
 			assertThat(client.getData().forPath("/price")).asString(StandardCharsets.UTF_8).isEqualTo("new");
 		}
+	}
+
+	@Test
+	@EnabledOnOs(value = OS.LINUX, architectures = "amd64",
+			disabledReason = "Helm is here as a library for Linux on amd64")
+	void aLeaderDoesNotWaitForAFollowerThatVotesAgain() throws Exception {
+		Map<String, Object> set = Manifests.rendered("roster", "1.33", Map.of()).object("StatefulSet", "zookeeper");
+		String flags = environment(map(set, "spec", "template")).get("SERVER_JVMFLAGS");
+		ScriptedMember leader = startEnsemble(3);
+		ScriptedMember follower = this.members.get(1);
+		// The member with the newest write wins the next election.
+		stop(follower);
+		write(leader, "new", 1);
+		this.members.forEach(StartScriptTests::stop);
+		// An hour, so that this limit cannot end the leader's wait.
+		leader.configure("initLimit=1800");
+		leader.start(flags);
+		try (ServerSocket wrongPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+			wrongPort.setSoTimeout((int) BOUND.toMillis());
+			follower.configure(leader.serverLine(wrongPort.getLocalPort()));
+			follower.start(flags);
+			// The follower has elected the leader, and fails to reach it.
+			wrongPort.accept().close();
+		}
+		stop(follower);
+		follower.configure();
+		follower.start(flags);
+		await().until(() -> leader.serves() && follower.serves());
+		assertThat(leader.status()).contains("Mode: leader");
 	}
 
 	@Test
