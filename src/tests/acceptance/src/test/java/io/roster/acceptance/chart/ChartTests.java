@@ -233,15 +233,6 @@ class ChartTests {
 	}
 
 	@Test
-	void aUsersOwnWaitForTheEpochIsKept() {
-		String flag = "-Dzookeeper.leader.maxTimeToWaitForEpoch=";
-		Manifests own = Manifests.rendered("roster", "1.33", Map.of("zookeeper.env.JAVA_TOOL_OPTIONS", flag + "-1"));
-		Map<String, String> variables = environment(map(own.object("StatefulSet", "zookeeper"), "spec", "template"));
-		assertThat(variables.get("JAVA_TOOL_OPTIONS")).contains(flag + "-1");
-		assertThat(variables.get("SERVER_JVMFLAGS")).doesNotContain(flag);
-	}
-
-	@Test
 	void membersHavePersistentStorageAndStableAddresses() {
 		Manifests manifests = Manifests.rendered("roster", "1.33",
 				Map.of("zookeeper.storage.size", "9Gi", "zookeeper.logStorage.size", "8Gi"));
