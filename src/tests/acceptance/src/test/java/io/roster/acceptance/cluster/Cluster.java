@@ -153,13 +153,18 @@ final class Cluster implements AutoCloseable {
 	void awaitReady() {
 		Awaitility.await("all pods ready").atMost(this.timeout).untilAsserted(() -> {
 			StatefulSet ensemble = ensemble();
-			assertThat(pods(ENSEMBLE)).hasSize(ensemble.getSpec().getReplicas()).allMatch(Readiness::isPodReady);
+			assertThat(pods(ENSEMBLE)).hasSize(ensemble.getSpec().getReplicas()).allMatch(Cluster::isReadyAndStays);
 			assertThat(ensemble.getStatus().getUpdateRevision()).isEqualTo(ensemble.getStatus().getCurrentRevision());
 			assertThat(this.client.apps().deployments().inNamespace(this.namespace).list().getItems()).allSatisfy(
 					(deployment) -> assertThat(pods(part(deployment))).hasSize(deployment.getSpec().getReplicas())
-						.allMatch(Readiness::isPodReady));
+						.allMatch(Cluster::isReadyAndStays));
 		});
 		Awaitility.await("a leader").atMost(this.timeout).until(() -> leader().isPresent());
+	}
+
+	/** An evicted pod still counts as ready while it stops. */
+	private static boolean isReadyAndStays(Pod pod) {
+		return Readiness.isPodReady(pod) && !pod.isMarkedForDeletion();
 	}
 
 	/** The member that leads, by its own word. */
