@@ -32,7 +32,7 @@ final class Writes extends Load {
 
 	private long firstRead = -1;
 
-	private long next;
+	private long written;
 
 	/**
 	 * Counts up.
@@ -51,11 +51,9 @@ final class Writes extends Load {
 	void run(BooleanSupplier over) {
 		insist(this::begin);
 		while (!over.getAsBoolean()) {
-			this.next++;
 			insist(this::write);
 			pause(PACE);
 		}
-		this.next++;
 		insist(this::write);
 	}
 
@@ -64,7 +62,7 @@ final class Writes extends Load {
 	}
 
 	long lastWritten() {
-		return this.next;
+		return this.written;
 	}
 
 	private @Nullable String begin() {
@@ -75,7 +73,7 @@ final class Writes extends Load {
 				return null;
 			}
 			this.firstRead = number(zooKeeper.getData(this.path, false, null));
-			this.next = this.firstRead;
+			this.written = this.firstRead;
 			return null;
 		});
 	}
@@ -84,14 +82,15 @@ final class Writes extends Load {
 		return attempt((zooKeeper) -> {
 			Stat stat = new Stat();
 			long found = number(zooKeeper.getData(this.path, false, stat));
-			if (found == this.next) {
-				// An attempt before this one was not answered, but done.
-				return null;
+			long next = this.written + 1;
+			if (found == this.written) {
+				zooKeeper.setData(this.path, bytes(next), stat.getVersion());
 			}
-			if (found != this.next - 1) {
-				return "found " + found + " where " + (this.next - 1) + " was written";
+			// An earlier attempt can have written the next number without an answer.
+			else if (found != next) {
+				return "found " + found + " where " + this.written + " was written";
 			}
-			zooKeeper.setData(this.path, bytes(this.next), stat.getVersion());
+			this.written = next;
 			return null;
 		});
 	}
