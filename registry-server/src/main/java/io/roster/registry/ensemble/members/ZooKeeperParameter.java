@@ -4,8 +4,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 
+import io.roster.duration.Durations;
 import io.roster.ensemble.status.MemberSettings;
-import io.roster.registry.shared.problem.DurationText;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -76,7 +76,7 @@ enum ZooKeeperParameter {
 		}
 		long number = Long.parseLong(value);
 		return switch (this.unit) {
-			case "ms" -> DurationText.format(Duration.ofMillis(number));
+			case "ms" -> Durations.format(Duration.ofMillis(number));
 			case "ticks" -> formatTicks(number, tickTime);
 			case "hours" -> (number > 0) ? number + "h" : null;
 			default -> null;
@@ -87,7 +87,7 @@ enum ZooKeeperParameter {
 		if (tickTime == null || !tickTime.matches("\\d{1,9}")) {
 			return null;
 		}
-		return DurationText.format(Duration.ofMillis(ticks * Long.parseLong(tickTime)));
+		return Durations.format(Duration.ofMillis(ticks * Long.parseLong(tickTime)));
 	}
 
 }

@@ -6,7 +6,7 @@ import io.roster.duration.Durations;
 import io.roster.http.problem.InvalidRequestException;
 
 /**
- * Parses and formats the durations in requests and responses.
+ * Parses the durations in requests.
  */
 public final class DurationText {
 
@@ -25,20 +25,6 @@ public final class DurationText {
 		return Durations.parse(text)
 			.orElseThrow(
 					() -> new InvalidRequestException(field, "'" + text + "' is not a duration such as 30s or PT30S."));
-	}
-
-	/**
-	 * Formats a duration in seconds, or in milliseconds if it is not a whole number of
-	 * seconds.
-	 * @param duration the duration to format
-	 * @return a text such as {@code 30s} or {@code 1500ms}
-	 */
-	public static String format(Duration duration) {
-		long millis = duration.toMillis();
-		if (millis % 1000 == 0) {
-			return (millis / 1000) + "s";
-		}
-		return millis + "ms";
 	}
 
 }

@@ -10,7 +10,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Parses durations in the formats that Roster accepts as input.
+ * Parses and formats durations, as the HTTP APIs and the command write them.
  */
 public final class Durations {
 
@@ -46,6 +46,20 @@ public final class Durations {
 		catch (DateTimeException | ArithmeticException | NumberFormatException ex) {
 			return Optional.empty();
 		}
+	}
+
+	/**
+	 * Formats a duration in seconds, or in milliseconds if it is not a whole number of
+	 * seconds.
+	 * @param duration the duration to format
+	 * @return a text such as {@code 30s} or {@code 1500ms}
+	 */
+	public static String format(Duration duration) {
+		long millis = duration.toMillis();
+		if (millis % 1000 == 0) {
+			return (millis / 1000) + "s";
+		}
+		return millis + "ms";
 	}
 
 	private static Optional<Duration> parseParts(String text) {

@@ -8,6 +8,7 @@ import java.util.Objects;
 
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
+import io.roster.duration.Durations;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.instances.model.HealthCheck;
 import io.roster.registry.instances.model.Probe;
@@ -111,7 +112,7 @@ record RegistrationBody(
 		Duration longest = (this.check != null) ? MAX_REMOVAL_DELAY : properties.maxTtl();
 		if (requested.compareTo(properties.minTtl()) < 0 || requested.compareTo(longest) > 0) {
 			throw new InvalidRequestException("ttl", "'" + this.ttl + "' is not from "
-					+ DurationText.format(properties.minTtl()) + " to " + DurationText.format(longest) + ".");
+					+ Durations.format(properties.minTtl()) + " to " + Durations.format(longest) + ".");
 		}
 		return requested;
 	}

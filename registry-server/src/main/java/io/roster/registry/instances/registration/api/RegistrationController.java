@@ -7,6 +7,7 @@ import java.util.concurrent.CompletableFuture;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.ServiceName;
+import io.roster.duration.Durations;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.instances.model.ClientRegistration;
 import io.roster.registry.instances.model.InstanceView;
@@ -14,7 +15,6 @@ import io.roster.registry.instances.registration.InstanceWithTtl;
 import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.RegistrationProperties;
 import io.roster.registry.instances.registration.Registrations;
-import io.roster.registry.shared.problem.DurationText;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -126,7 +126,7 @@ class RegistrationController {
 	}
 
 	private static RegisteredView toView(InstanceWithTtl registered) {
-		return new RegisteredView(InstanceView.of(registered.instance()), DurationText.format(registered.ttl()),
+		return new RegisteredView(InstanceView.of(registered.instance()), Durations.format(registered.ttl()),
 				registered.expiresIn().toMillis());
 	}
 

@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 
+import io.roster.duration.Durations;
 import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
 import io.roster.locks.lease.LeaseProtocol.Conditions;
@@ -209,7 +210,7 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		LeaseState state = (token != null) ? LeaseState.HELD : LeaseState.WAITING;
 		int position = (token != null) ? 0 : queue(first).position(first.name());
 		return new Lease(first.lock(), String.valueOf(first.lease()), data.owner(), data.mode(), state, position,
-				Objects.toString(token, null), ApiDurations.format(data.ttl()), expiresInMs, first.locks());
+				Objects.toString(token, null), Durations.format(data.ttl()), expiresInMs, first.locks());
 	}
 
 }

@@ -12,6 +12,7 @@ import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
+import io.roster.duration.Durations;
 import io.roster.locks.ClaimedTask;
 import io.roster.locks.ClientKind;
 import io.roster.locks.LazyList;
@@ -258,7 +259,7 @@ public final class QueueViews {
 		Long expiresInMs = null;
 		String revocationReason = null;
 		if (data != null) {
-			ttl = ApiDurations.format(data.ttl());
+			ttl = Durations.format(data.ttl());
 			long elapsedNanos = this.now - leaseTtlStart(node);
 			expiresInMs = ApiDurations.toNonNegativeMillis(data.ttlNanos() - elapsedNanos);
 			revocationReason = data.revoked();

@@ -5,12 +5,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 
+import io.roster.duration.Durations;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.Claim;
 import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.LockNames;
 import io.roster.locks.lease.LockQuota;
-import io.roster.locks.queue.ApiDurations;
 import io.roster.locks.queue.LeaseData;
 import org.jspecify.annotations.Nullable;
 
@@ -176,8 +176,8 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 
 	private static void checkRange(String field, Duration value, Duration from, Duration to) {
 		if (value.compareTo(from) < 0 || value.compareTo(to) > 0) {
-			throw new InvalidLockRequestException(field, "the " + field + " is from " + ApiDurations.format(from)
-					+ " to " + ApiDurations.format(to) + ", this one is " + value);
+			throw new InvalidLockRequestException(field, "the " + field + " is from " + Durations.format(from) + " to "
+					+ Durations.format(to) + ", this one is " + value);
 		}
 	}
 

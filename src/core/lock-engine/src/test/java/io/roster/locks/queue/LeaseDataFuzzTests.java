@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
+import io.roster.duration.Durations;
 import io.roster.locks.AuditRecord;
 import io.roster.locks.audit.AuditRecords;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -33,7 +34,7 @@ class LeaseDataFuzzTests {
 			assertThat(lease.ttlNanos()).isPositive();
 			long now = System.nanoTime();
 			assertThat(now + lease.ttlNanos() - now).isPositive();
-			assertThat(ApiDurations.format(lease.ttl())).matches("\\d+m?s");
+			assertThat(Durations.format(lease.ttl())).matches("\\d+m?s");
 			assertThat(LeaseData.parse(lease.bytes())).isEqualTo(lease);
 			assertThat(LeaseData.parse(lease.revoked("why").bytes())).isEqualTo(lease.revoked("why"));
 		}

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.UUID;
 
+import io.roster.duration.Durations;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.Claim;
@@ -174,7 +175,7 @@ final class ModelPlace {
 		boolean holds = holds();
 		return new Lease(this.queue.lock(), this.lease.toString(), data().owner(), mode(),
 				holds ? LeaseState.HELD : LeaseState.WAITING, holds ? 0 : this.queue.position(this),
-				holds ? token() : null, ApiDurations.format(data().ttl()),
+				holds ? token() : null, Durations.format(data().ttl()),
 				ApiDurations.toNonNegativeMillis(since + data().ttlNanos() - now),
 				(data().locks() != null) ? data().locks() : List.of(this.queue.lock()));
 	}
@@ -188,7 +189,7 @@ final class ModelPlace {
 		boolean holds = this.queue.holds(this);
 		return new Place(this.queue.lock(), this.lease.toString(), data().owner(), mode(),
 				holds ? LeaseState.HELD : LeaseState.WAITING, holds ? 0 : this.queue.position(this),
-				holds ? token() : null, ApiDurations.format(data().ttl()),
+				holds ? token() : null, Durations.format(data().ttl()),
 				ApiDurations.toNonNegativeMillis(expiresAt() - now),
 				"%s%010d".formatted(QueueNodeName.prefix(this.lease, this.kind, mode()), this.sequence),
 				ClientKind.REST, ApiDurations.toNonNegativeMillis(now - this.seenAt), revoked(), data().principal());

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 
+import io.roster.duration.Durations;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.ClientKind;
 import io.roster.locks.InvalidLockRequestException;
@@ -227,7 +228,7 @@ class PartsTests {
 	@Test
 	void aLeaseIsWrittenAsTheContractSays() {
 		JsonNode held = tree(new Lease("bike-7", "id", "alice", Mode.EXCLUSIVE, LeaseState.HELD, 0, "4294967311",
-				ApiDurations.format(Duration.ofSeconds(30)), 29_990));
+				Durations.format(Duration.ofSeconds(30)), 29_990));
 		assertThat(held).isEqualTo(JSON.readTree("""
 				{"lock":"bike-7","lease":"id","owner":"alice","mode":"EXCLUSIVE","state":"HELD","position":0,
 				"fencingToken":"4294967311","ttl":"30s","expiresInMs":29990}"""));
@@ -240,8 +241,8 @@ class PartsTests {
 
 	@Test
 	void durationsAreWrittenShort() {
-		assertThat(ApiDurations.format(Duration.ofSeconds(30))).isEqualTo("30s");
-		assertThat(ApiDurations.format(Duration.ofMillis(1500))).isEqualTo("1500ms");
+		assertThat(Durations.format(Duration.ofSeconds(30))).isEqualTo("30s");
+		assertThat(Durations.format(Duration.ofMillis(1500))).isEqualTo("1500ms");
 		assertThat(ApiDurations.toNonNegativeMillis(-1)).isZero();
 	}
 
