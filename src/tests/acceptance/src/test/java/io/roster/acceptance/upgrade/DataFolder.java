@@ -26,9 +26,13 @@ record DataFolder(Path folder) {
 	/** What {@code roster backup} has saved of the same data. */
 	static final String BACKUP = "backup.snapshot";
 
+	static final String USERNAME = "roster";
+
+	static final String PASSWORD = "only-for-tests";
+
 	/** Only a server with a ZooKeeper user can add teams. */
-	private static final List<String> USER = List.of("roster.zookeeper.username=roster",
-			"roster.zookeeper.password=only-for-tests");
+	private static final List<String> USER = List.of("roster.zookeeper.username=" + USERNAME,
+			"roster.zookeeper.password=" + PASSWORD);
 
 	/** Makes the folder of a new installation with a ZooKeeper user. */
 	static DataFolder withUser(Path folder) throws IOException {
@@ -50,6 +54,11 @@ record DataFolder(Path folder) {
 	/** The snapshot file of an application. */
 	Path snapshot() {
 		return this.folder.resolve("snapshot");
+	}
+
+	/** The file in which an application saves its stored values. */
+	Path values() {
+		return this.folder.resolve("values.json");
 	}
 
 	/** The fencing guard's table. */

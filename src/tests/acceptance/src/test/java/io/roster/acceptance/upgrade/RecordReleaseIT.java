@@ -113,21 +113,15 @@ class RecordReleaseIT {
 		}
 	}
 
-	/** Also completes the folders of earlier releases. */
 	@Test
 	void writesTheDirectoriesOfItsMembers() throws Exception {
-		for (Release release : Release.tested()) {
-			Path archive = release.folder().resolve(MemberDirectories.ARCHIVE);
-			if (Files.notExists(archive)) {
-				Path root = this.temporary.resolve(release.name());
-				for (MemberDirectories kind : MemberDirectories.values()) {
-					kind.record(Build.of(release).jar("src/server"), root, this.temporary);
-				}
-				Files.createDirectories(release.folder());
-				Archive.pack(root, archive);
-				assertThat(Files.size(archive)).isLessThan(MAX_BYTES);
-			}
+		Path root = this.temporary.resolve("members");
+		for (MemberDirectories kind : MemberDirectories.values()) {
+			kind.record(Build.of(Release.last()).jar("src/server"), root, this.temporary);
 		}
+		Path archive = folder().resolve(MemberDirectories.ARCHIVE);
+		Archive.pack(root, archive);
+		assertThat(Files.size(archive)).isLessThan(MAX_BYTES);
 	}
 
 	@Test

@@ -16,6 +16,10 @@ import java.util.stream.Stream;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -69,7 +73,7 @@ final class StoredData {
 	 * @return the calls whose answers show the data
 	 */
 	static List<String> write(Build build, RunningApplication server, RunningApplication west, String connectString,
-			DataFolder folder, Path logs) throws IOException, InterruptedException {
+			DataFolder folder, Path logs) throws Exception {
 		StoredData data = new StoredData(server);
 		data.writeConfiguration();
 		data.writeStep();
@@ -78,6 +82,7 @@ final class StoredData {
 		data.writeInstances();
 		data.writeFailedCheck();
 		data.writeDrainedHost();
+		data.runPlainClient(connectString);
 		data.writeLocks();
 		data.writeClaim(build);
 		data.writeOwnClaim(build);
@@ -152,6 +157,26 @@ final class StoredData {
 				.valueStream()
 				.anyMatch((event) -> event.path("service").asString().equals(service)
 						&& event.at("/reason/detail").asString("").contains(detail)));
+	}
+
+	/** A plain client does not announce its stop, so its event has {@code mayBeStop}. */
+	private void runPlainClient(String connectString) throws Exception {
+		try (CuratorFramework client = CuratorFrameworkFactory.builder()
+			.connectString(connectString)
+			.retryPolicy(new RetryOneTime(100))
+			.authorization("digest", (DataFolder.USERNAME + ":" + DataFolder.PASSWORD).getBytes(StandardCharsets.UTF_8))
+			.build()) {
+			client.start();
+			client.create()
+				.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
+				.forPath("/servers/scripts", "10.0.0.15:8080".getBytes(StandardCharsets.UTF_8));
+			Awaitility.await("the plain client").until(() -> !instances("scripts").isEmpty());
+		}
+		Awaitility.await("the possible stop")
+			.atMost(Duration.ofMinutes(1))
+			.until(() -> send("GET", EVENTS, "").path("events")
+				.valueStream()
+				.anyMatch((event) -> event.path("mayBeStop").asBoolean(false)));
 	}
 
 	private void writeDrainedHost() {
@@ -308,6 +333,7 @@ final class StoredData {
 		send("PUT", "/api/v1/config/bikesvc/bikesvc.max-wait", "{\"value\":\"soon\"}");
 		try (RunningApplication bikes = RunningApplication.launchJar(build.jar("demo-bikesvc"), FreePorts.next(), logs,
 				folder.properties(zookeeper, "roster.discovery.register-in=both",
+						"roster.config.snapshot-file=" + folder.values(),
 						"roster.locks.client.urls=" + this.server.uri("")))) {
 			bikes.awaitReady();
 			Awaitility.await("the instance").until(() -> !instances("bikesvc").isEmpty());
@@ -348,6 +374,7 @@ final class StoredData {
 			String report = report("max-wait");
 			String refusal = data(report);
 			assertThat(refusal).contains("max-wait", "revision", "contexts");
+			assertThat(folder.values()).content().contains("ride.price", "greeting");
 			bikes.stop();
 			create("/servers/rider@canary", "PERSISTENT_SEQUENTIAL", inLane);
 			create(report.replaceFirst("[^/]+$", "stored"), "PERSISTENT", refusal);
