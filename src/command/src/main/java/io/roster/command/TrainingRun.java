@@ -26,7 +26,8 @@ final class TrainingRun {
 	 * The stub's response to all requests, containing every field that the commands read.
 	 */
 	private static final String STUB_RESPONSE = """
-			{"quorum":true,"members":[{"address":"127.0.0.1:2181","role":"leader"}],"findings":[],
+			{"quorum":true,"findings":[],"missed":{},"refused":{},
+			"members":[{"address":"127.0.0.1:2181","role":"leader","voter":true,"answers":true,"state":"serving"}],
 			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
 			"locks":[{"name":"training","holders":1,"waiters":0}],"near":[],"unknown":[],
 			"state":"HELD","fencingToken":"1","expiresInMs":30000}""";

@@ -26,7 +26,7 @@ class FailoverTests {
 			server.answer("GET /config", "{'stale':false}");
 			server.answer("GET /config/shop", "{'properties':{'mode':{'value':'new','version':'2'}}}");
 			server.answer("GET /services/shop", "{'instances':[{'id':'a'}]}");
-			server.answer("GET /teams", "{'teams':[{'name':'blue','state':'ADDED'}]}");
+			server.answer("GET /teams", "{'teams':[{'name':'blue','id':'2a','state':'ADDED'}]}");
 			server.answer("GET /lock-service/locks/a", "{'holders':[{'lease':'l1'}],'waiters':[]}");
 		}
 	}
@@ -86,7 +86,7 @@ class FailoverTests {
 			revoke a --why x          | POST /lock-service/locks/a/leases/l1/revoke
 			revoke a --why x --force  | DELETE /lock-service/locks/a/leases/l1?reason=x
 			teams add red             | POST /teams
-			teams remove blue --yes   | DELETE /teams/blue?force=false
+			teams remove blue --yes   | DELETE /teams/blue?force=false&id=2a
 			""")
 	void aChangeIsNeverSentTwice(String line, String call) {
 		this.first.hangUp(call);

@@ -192,6 +192,13 @@ class ServerOptionsTests {
 		assertThat(run.out()).isEmpty();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "404, not-found", "405, method-not-allowed" })
+	void aRequestThatTheServerDoesNotKnowIsNamed(int status, String problem) {
+		this.server.answer("GET /hosts", status, "{'type':'urn:roster:problem:" + problem + "'}");
+		this.server.run("hosts").assertFailed(1, "does not know the request /api/v1/hosts", "not older");
+	}
+
 	@Test
 	void controlCharactersInAnErrorAreEscaped() {
 		this.server.answer("GET /services", 400, "{'detail':'a\\u001b[2Jb'}");

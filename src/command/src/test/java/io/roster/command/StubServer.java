@@ -95,6 +95,12 @@ public final class StubServer implements AfterEachCallback {
 		return this.requests.get(this.requests.size() - 1);
 	}
 
+	/** Returns the last request that is not a GET. */
+	public Request lastChange() {
+		List<Request> changes = this.requests.stream().filter((request) -> !request.call().startsWith("GET ")).toList();
+		return changes.get(changes.size() - 1);
+	}
+
 	private void serve(HttpExchange exchange) throws IOException {
 		try (exchange) {
 			String call = exchange.getRequestMethod() + " "

@@ -315,6 +315,10 @@ public final class Api {
 			if (isNotReadYet()) {
 				throw new Failure(exitCode, "no data from ZooKeeper yet. " + errorMessage() + " See: roster status");
 			}
+			if (isProblem("not-found") || isProblem("method-not-allowed")) {
+				throw new Failure(exitCode, "the server does not know the request %s. ".formatted(this.url.getRawPath())
+						+ "Check that it is a registry-server, and not older than this command", this.status);
+			}
 			throw new Failure(exitCode, errorMessage(), this.status);
 		}
 
@@ -350,17 +354,6 @@ public final class Api {
 		}
 
 		/**
-		 * Returns this response, or fails with the given message if the server does not
-		 * have the requested route, because it is of an earlier release.
-		 */
-		public Response requireSupported(String message) {
-			if (isProblem("not-found") || isProblem("method-not-allowed")) {
-				throw new Failure(Failure.REFUSED, message);
-			}
-			return this;
-		}
-
-		/**
 		 * Returns the JSON body of a successful response with current data.
 		 * @throws Failure if the data is stale, or if {@link #requireSuccess()} fails
 		 */
@@ -370,16 +363,6 @@ public final class Api {
 				throw new Failure(Failure.UNAVAILABLE, "ZooKeeper does not answer the server");
 			}
 			return content;
-		}
-
-		/**
-		 * Returns this response, or fails with the given message if the status is 404.
-		 */
-		public Response requireFound(String message) {
-			if (this.status == HttpURLConnection.HTTP_NOT_FOUND) {
-				throw new Failure(Failure.REFUSED, message);
-			}
-			return this;
 		}
 
 		/**

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param change JOINED, UPDATED or LEFT
  * @param cause the reason why the instance left, or its new status
  * @param reason the reason why the instance is down from then on, or {@code null} if it
- * has not failed or the server is older
+ * has not failed or the stored event has no reason
  */
 public record InstanceEvent(Instant at, String service, String address, String change, String cause,
 		@Nullable StatusReason reason) {

@@ -106,10 +106,9 @@ public final class BackupCommand extends Subcommand implements Runnable {
 			terminal().printError(summary.getString("missing"));
 			return download(partFile, true);
 		}
-		// Older servers send an incomplete backup instead of rejecting the request.
-		if (summary.getInt("znodes") == 0 || (summary.getInt("leftOut") > 0 && !this.partial)) {
-			throw new Failure(Failure.REFUSED, "Roster's ZooKeeper user may not read all znodes. Check its password. "
-					+ "To go on without them, add --partial");
+		if (summary.getInt("znodes") == 0) {
+			throw new Failure(Failure.REFUSED,
+					"the backup has no znodes. Check the password of Roster's ZooKeeper user");
 		}
 		return summary;
 	}

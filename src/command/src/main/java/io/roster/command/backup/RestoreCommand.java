@@ -154,9 +154,8 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 		return count(plan, "created") + count(plan, "changed") > 0;
 	}
 
-	/** Older servers raise the tokens only for a backup of another ensemble. */
 	private static boolean raisesTokens(JsonObject plan) {
-		return plan.getBoolean("tokensRaised", plan.getBoolean("otherEnsemble"));
+		return plan.getBoolean("tokensRaised");
 	}
 
 	private static int count(JsonObject plan, String category) {

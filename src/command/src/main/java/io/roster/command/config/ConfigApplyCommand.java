@@ -136,7 +136,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 			files.putAll(shared);
 			Api.Response response = api.call("POST", Api.path("/config/%s/files/diff", application),
 					Map.of("files", files, "prune", this.prune), Map.of());
-			response.requireFound("this server cannot import a folder. Upgrade registry-server");
 			if (BAD_FILE_STATUSES.contains(response.status())) {
 				response.errorMessage().lines().forEach((problem) -> problems.add(application + ": " + problem));
 				continue;

@@ -161,8 +161,7 @@ public final class ConfigCommand extends Subcommand {
 	}
 
 	private int printSteps(String application) {
-		Api.Response response = createApi().read(Api.path("/config/%s/history/steps?limit=1000", application))
-			.requireSupported("this server cannot list steps. Upgrade registry-server, or name a KEY");
+		Api.Response response = createApi().read(Api.path("/config/%s/history/steps?limit=1000", application));
 		JsonObject found = response.requireSuccess();
 		if (found.getArray("steps").isEmpty() && !terminal().isJson) {
 			response.requireCurrent();
@@ -258,10 +257,10 @@ public final class ConfigCommand extends Subcommand {
 			result.putAll(send(api, edit, stored, options.why));
 			terminal().printValue("Written.");
 		}
-		List<ConfigEdit> edits = UsageWait.isSupported(found) ? List.of(edit) : List.of();
+		List<ConfigEdit> edits = List.of(edit);
 		UsageWait wait = new UsageWait(terminal(), api, options);
 		wait.await(edits);
-		edits.forEach((each) -> result.put("usage", wait.json(each)));
+		result.put("usage", wait.json(edit));
 		terminal().printJson(result);
 		return wait.report(edits);
 	}

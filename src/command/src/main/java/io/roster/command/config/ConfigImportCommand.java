@@ -1,7 +1,6 @@
 package io.roster.command.config;
 
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
@@ -84,8 +83,7 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 		if (fileFormat != null) {
 			body.put("format", fileFormat.name());
 		}
-		Api.Response response = api.call("POST", Api.path("/config/%s/file/diff", this.application), body, Map.of());
-		return response.requireFound("this server cannot import a file. Upgrade registry-server").requireSuccess();
+		return api.change("POST", Api.path("/config/%s/file/diff", this.application), body);
 	}
 
 }

@@ -24,23 +24,18 @@ final class ConfigReversal {
 
 	private final String path;
 
-	private final String unsupported;
-
 	private final JsonObject stored;
 
 	/**
 	 * Reads the application's values. A preview does not show whether it is stale, so
 	 * this request selects the server.
 	 * @param action the last segment of the route
-	 * @param unsupported the message for a server that lacks the route
 	 */
-	ConfigReversal(Terminal terminal, Api api, WriteOptions options, String application, String action,
-			String unsupported) {
+	ConfigReversal(Terminal terminal, Api api, WriteOptions options, String application, String action) {
 		this.terminal = terminal;
 		this.api = api;
 		this.options = options;
 		this.path = Api.path("/config/%s/history/%s", application, action);
-		this.unsupported = unsupported;
 		this.stored = api.get(Api.path("/config/%s", application));
 	}
 
@@ -61,17 +56,12 @@ final class ConfigReversal {
 	/** Reads the changes, and prints them below the title and the step. */
 	ConfigDiff preview(@Nullable String version, String title) {
 		String query = (version != null) ? "?version=" + version : "";
-		return print(this.api.read(this.path + query).requireSupported(this.unsupported).requireCurrent(), title);
+		return print(this.api.get(this.path + query), title);
 	}
 
 	/** Reads and prints the changes of a rollback to just before a step. */
 	ConfigDiff previewBefore(String version) {
-		Api.Response response = this.api.read(this.path + "?before=" + version).requireSupported(this.unsupported);
-		if (response.isProblem("invalid-request")
-				&& response.problem().getString("detail", "").startsWith("version is missing")) {
-			throw new Failure(Failure.REFUSED, this.unsupported);
-		}
-		JsonObject preview = response.requireCurrent();
+		JsonObject preview = this.api.get(this.path + "?before=" + version);
 		// The server may take the values from an earlier rollback to the same point.
 		boolean isNamedStep = version.equals(preview.getObject("step").getString("version"));
 		return print(preview, isNamedStep ? "Rollback to before " : "Rollback to ");
@@ -115,10 +105,7 @@ final class ConfigReversal {
 			body.put("reason", this.options.why);
 		}
 		List<ConfigEdit> shown = diff.edits(false);
-		diff.json()
-			.putAll(this.api.call("POST", this.path, body, Map.of())
-				.requireSupported(this.unsupported)
-				.requireSuccess());
+		diff.json().putAll(this.api.change("POST", this.path, body));
 		if (!diff.edits(false).equals(shown)) {
 			this.terminal.print("Somebody has written values meanwhile. The changes are now:");
 			diff.print(this.terminal, diff.application());

@@ -23,12 +23,6 @@ import picocli.CommandLine.Parameters;
 						+ "as it has written them." })
 final class ConfigRollbackCommand extends Subcommand implements Callable<Integer> {
 
-	private static final String UNSUPPORTED = "this server cannot roll back. Upgrade registry-server, "
-			+ "or see: roster config undo";
-
-	private static final String BEFORE_UNSUPPORTED = "this server cannot roll back to before a step. "
-			+ "Upgrade registry-server, or name the last good step";
-
 	@Parameters(index = "0", paramLabel = "APPLICATION",
 			description = "The name of the application, without a profile.")
 	private String application = "";
@@ -55,7 +49,7 @@ final class ConfigRollbackCommand extends Subcommand implements Callable<Integer
 	public Integer call() {
 		ConfigReversal.requireNumber(this.version);
 		ConfigReversal rollback = new ConfigReversal(terminal(), createApi(), this.options, this.application,
-				"rollback", this.before ? BEFORE_UNSUPPORTED : UNSUPPORTED);
+				"rollback");
 		ConfigDiff diff = this.before ? rollback.previewBefore(this.version)
 				: rollback.preview(this.version, "Rollback to ");
 		if (diff.json().getBoolean("deletesMost") && !this.force) {

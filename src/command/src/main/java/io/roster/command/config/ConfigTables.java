@@ -52,13 +52,7 @@ public final class ConfigTables {
 		for (Map.Entry<String, Object> entry : new TreeMap<>(application.getObject("properties")).entrySet()) {
 			String key = entry.getKey();
 			JsonObject property = (JsonObject) entry.getValue();
-			String usage = "";
-			if (property.has("usage")) {
-				usage = summarizeUsage(key, property.getObject("usage"), details);
-			}
-			else if (property.has("refused")) {
-				usage = "refused by the application";
-			}
+			String usage = summarizeUsage(key, property.getObject("usage"), details);
 			rows.add(List.of(key, property.getString("value"), Terminal.formatTime(property.getString("at")),
 					property.getString("by", ""), usage));
 		}

@@ -25,9 +25,6 @@ import picocli.CommandLine.Parameters;
 				+ "and before it deletes more than half of the values. Otherwise it warns." })
 final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 
-	private static final String UNSUPPORTED = "this server cannot undo a step. Upgrade registry-server, "
-			+ "or see: roster config revert";
-
 	@Parameters(index = "0", paramLabel = "APPLICATION", description = ConfigCommand.APPLICATION)
 	private String application = "";
 
@@ -47,8 +44,7 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 		if (this.version != null) {
 			ConfigReversal.requireNumber(this.version);
 		}
-		ConfigReversal undo = new ConfigReversal(terminal(), createApi(), this.options, this.application, "undo",
-				UNSUPPORTED);
+		ConfigReversal undo = new ConfigReversal(terminal(), createApi(), this.options, this.application, "undo");
 		ConfigDiff diff = undo.preview(this.version, "Undo of ");
 		JsonObject step = diff.json().getObject("step");
 		if (!diff.hasChanges()) {

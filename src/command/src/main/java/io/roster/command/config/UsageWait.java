@@ -26,8 +26,8 @@ public final class UsageWait {
 	private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
 
 	/**
-	 * The time to wait for instances whose usage is unknown. Earlier versions of the
-	 * starter report only a rejection, and do so within this time.
+	 * The time to wait for instances whose usage is unknown. The first report of an
+	 * instance may still be on its way.
 	 */
 	private static final Duration UNKNOWN_USAGE_TIMEOUT = Duration.ofMillis(1_500);
 
@@ -51,14 +51,6 @@ public final class UsageWait {
 		this.terminal = terminal;
 		this.api = api;
 		this.options = options;
-	}
-
-	/**
-	 * Returns whether the server that sent this application's configuration supports
-	 * usage reports, as shown by the presence of the {@code instances} field.
-	 */
-	public static boolean isSupported(JsonObject application) {
-		return application.has("instances");
 	}
 
 	/**

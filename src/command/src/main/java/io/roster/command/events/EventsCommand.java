@@ -1,6 +1,5 @@
 package io.roster.command.events;
 
-import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -189,12 +188,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		}
 		List<JsonObject> all = new ArrayList<>();
 		for (String area : AREAS) {
-			Api.Response response = api.read(Api.path("/changes?area=%s&limit=%s", area, TRAIL_LIMIT));
-			if (response.status() == HttpURLConnection.HTTP_BAD_REQUEST) {
-				// Older servers reject the limit, and keep no further changes.
-				return latest;
-			}
-			all.addAll(Api.entries(response.requireSuccess(), "changes"));
+			all.addAll(Api.entries(api.get(Api.path("/changes?area=%s&limit=%s", area, TRAIL_LIMIT)), "changes"));
 		}
 		return all;
 	}

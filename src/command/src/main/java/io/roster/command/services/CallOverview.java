@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record CallOverview(JsonObject json, @Nullable String failure) {
 
-	public static final String OLD_SERVER = "the server has an older version";
-
 	/**
 	 * The maximum number of applications that the server lists for a failure or an
 	 * ejection.
@@ -35,14 +33,13 @@ public record CallOverview(JsonObject json, @Nullable String failure) {
 
 	/**
 	 * Fetches the calls from and to a service, or all calls if the service is
-	 * {@code null}. An error, including stale data or a server without this report, is
-	 * recorded in {@link #failure()} instead of being thrown.
+	 * {@code null}. An error, including stale data, is recorded in {@link #failure()}
+	 * instead of being thrown.
 	 */
 	public static CallOverview read(Api api, @Nullable String service) {
 		try {
 			String path = (service != null) ? Api.path("/calls?service=%s", service) : "/calls";
-			Api.Response response = api.read(path);
-			return new CallOverview(response.requireFound(OLD_SERVER).requireCurrent(), null);
+			return new CallOverview(api.read(path).requireCurrent(), null);
 		}
 		catch (Failure ex) {
 			return new CallOverview(new JsonObject(), ex.getMessage());
@@ -83,7 +80,7 @@ public record CallOverview(JsonObject json, @Nullable String failure) {
 		return gaps;
 	}
 
-	/** Returns the failing services, the worst first. An older server reports none. */
+	/** Returns the failing services, the worst first. */
 	public List<ProblemMessage> failingServices() {
 		return entries("failures").map(CallOverview::describeFailingService).toList();
 	}
@@ -116,8 +113,7 @@ public record CallOverview(JsonObject json, @Nullable String failure) {
 	/**
 	 * Returns the less severe problems outside of lanes: callers that are cut off,
 	 * failing or missing instances, and ejections that {@link #ejectedByMostCallers()}
-	 * omits. Adds a notice if the report could not be fetched, unless the server is
-	 * merely too old to have one.
+	 * omits. Adds a notice if the report could not be fetched.
 	 */
 	public List<ProblemMessage> notices() {
 		List<ProblemMessage> notices = new ArrayList<>(cutOffCallers());
@@ -128,7 +124,7 @@ public record CallOverview(JsonObject json, @Nullable String failure) {
 				notices.add(describeEjectedInstance(ejection));
 			}
 		}
-		if (this.failure != null && !this.failure.equals(OLD_SERVER)) {
+		if (this.failure != null) {
 			notices
 				.add(new ProblemMessage("Whether requests fail or callers have ejected an instance is unknown.", null));
 		}

@@ -14,8 +14,6 @@ import io.roster.command.terminal.Failure;
  */
 public record Host(String address) {
 
-	private static final String UNSUPPORTED = "this server does not support --host. Upgrade registry-server";
-
 	public Host {
 		// In a URL, one or two dots would select another resource.
 		if (address.matches("[\\s.]*")) {
@@ -26,19 +24,19 @@ public record Host(String address) {
 	/** Requests the instances of the host. */
 	public Api.Response read(Api api) {
 		String path = Api.path("/hosts/%s", this.address);
-		Api.Response response = api.read(path).requireSupported(UNSUPPORTED);
+		Api.Response response = api.read(path);
 		if (response.status() != HttpURLConnection.HTTP_NOT_FOUND) {
 			return response;
 		}
 		// A 404 response does not show whether it is stale, so ask a server that has
 		// current data.
 		api.get(Api.PROBE);
-		return api.read(path).requireSupported(UNSUPPORTED);
+		return api.read(path);
 	}
 
 	/** Requests the latest events of the host's instances, and its absent instances. */
 	public JsonObject readHistory(Api api) {
-		return api.read(Api.path("/hosts/%s/history", this.address)).requireSupported(UNSUPPORTED).requireSuccess();
+		return api.read(Api.path("/hosts/%s/history", this.address)).requireSuccess();
 	}
 
 	/**
@@ -46,8 +44,7 @@ public record Host(String address) {
 	 * @param action {@code drain} or {@code undrain}
 	 */
 	Api.Response change(Api api, String action, Map<String, ?> body) {
-		return api.call("POST", Api.path("/hosts/%s/%s", this.address, action), body, Map.of())
-			.requireSupported(UNSUPPORTED);
+		return api.call("POST", Api.path("/hosts/%s/%s", this.address, action), body, Map.of());
 	}
 
 }

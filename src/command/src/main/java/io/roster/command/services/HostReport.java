@@ -156,9 +156,8 @@ record HostReport(JsonObject json) {
 		return Stream.concat(entries("instances").stream(), entries("absent").stream()).toList();
 	}
 
-	/** Servers of earlier releases report no absent instances. */
 	private List<JsonObject> entries(String list) {
-		return this.json.has(list) ? Api.entries(this.json, list) : List.of();
+		return Api.entries(this.json, list);
 	}
 
 }

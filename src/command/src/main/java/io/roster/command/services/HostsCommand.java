@@ -20,9 +20,7 @@ public final class HostsCommand extends Subcommand implements Callable<Integer> 
 
 	@Override
 	public Integer call() {
-		JsonObject list = createApi().read("/hosts")
-			.requireSupported("this server cannot list its hosts. Upgrade registry-server")
-			.requireSuccess();
+		JsonObject list = createApi().read("/hosts").requireSuccess();
 		List<List<String>> rows = new ArrayList<>();
 		rows.add(List.of("HOST", "INSTANCES", "UP", "ABSENT", "STATUS", "SET BY"));
 		for (JsonObject host : AddressOrder.sorted(Api.entries(list, "hosts"), "host")) {

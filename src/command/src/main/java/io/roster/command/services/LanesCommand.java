@@ -1,7 +1,6 @@
 package io.roster.command.services;
 
 import java.math.BigDecimal;
-import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -58,17 +57,11 @@ public final class LanesCommand extends Subcommand implements Callable<Integer> 
 
 	/**
 	 * Fetches the lanes in which a service has instances, omitting the instances of other
-	 * services. Returns an empty list if the request fails, and prints a warning unless
-	 * the server is merely too old to support lanes.
+	 * services. Prints a warning and returns an empty list if the request fails.
 	 */
 	public static List<JsonObject> readLanesOf(Api api, String service, Terminal terminal) {
 		try {
-			Api.Response response = api.read("/lanes");
-			// Older servers do not support lanes.
-			if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
-				return List.of();
-			}
-			List<JsonObject> lanes = ValueUsage.objects(response.requireSuccess(), "lanes");
+			List<JsonObject> lanes = ValueUsage.objects(api.read("/lanes").requireSuccess(), "lanes");
 			for (JsonObject lane : lanes) {
 				lane.getArray("instances")
 					.removeIf((instance) -> laneOf(((JsonObject) instance).getString("name"), service) == null);

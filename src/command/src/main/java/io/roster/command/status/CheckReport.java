@@ -25,8 +25,7 @@ record CheckReport(List<String> warnings) {
 					ValueUsage.objects(response, "unreachable").stream().map(CheckReport::describe).toList());
 		}
 		catch (Failure ex) {
-			// Older servers do not compare their checks. Any other failure is reported by
-			// the other requests.
+			// The other requests report a server that fails.
 			return new CheckReport(List.of());
 		}
 	}

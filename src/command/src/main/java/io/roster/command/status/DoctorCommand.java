@@ -208,11 +208,8 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
 		Api.Response response = api.read("/access");
 		terminal().print("Access");
 		if (response.status() != HttpURLConnection.HTTP_OK) {
-			String advice = switch (response.status()) {
-				case HttpURLConnection.HTTP_FORBIDDEN -> "Use the key of an operator.";
-				case HttpURLConnection.HTTP_NOT_FOUND -> "Upgrade the server.";
-				default -> "Read the log of the server.";
-			};
+			boolean isForbidden = response.status() == HttpURLConnection.HTTP_FORBIDDEN;
+			String advice = isForbidden ? "Use the key of an operator." : "Read the log of the server.";
 			report(true, "note ", "Access was not checked.", advice);
 			return;
 		}

@@ -1,6 +1,5 @@
 package io.roster.command.status;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
@@ -9,29 +8,19 @@ import io.roster.command.api.Api;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The server's report on the members of the ZooKeeper ensemble. The server normally
- * diagnoses the problems. Servers up to 0.1.0-preview.4 report only the members' roles,
- * so this class derives the findings for them.
+ * The server's report on the members of the ZooKeeper ensemble. The server diagnoses the
+ * problems.
  *
  * @param json the response to {@code GET /ensemble}
  * @param sessionWorks whether the server has current data from ZooKeeper
  */
 record EnsembleReport(JsonObject json, boolean sessionWorks) {
 
-	private static final String CHECK_THE_MEMBERS = "See 'Check the members' in 'Operate Roster'.";
-
 	/** The states of members that answer, but do not serve in the ensemble. */
 	private static final Set<String> NOT_SERVING = Set.of("waiting", "looking", "alone");
 
-	/**
-	 * Returns whether the ensemble has a quorum. Returns {@code null} if the server does
-	 * not say, or if an older server reports a lost quorum that
-	 * {@link #refusesNewConnections} explains.
-	 */
+	/** Returns whether the ensemble has a quorum, or {@code null} if that is unknown. */
 	@Nullable Boolean quorum() {
-		if (!serverSendsFindings() && refusesNewConnections()) {
-			return null;
-		}
 		return (this.json.get("quorum") instanceof Boolean quorum) ? quorum : null;
 	}
 
@@ -78,14 +67,7 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 			.toList();
 	}
 
-	/**
-	 * Returns the findings that the server has sent, or derives them if the server is too
-	 * old to send any.
-	 */
 	List<Finding> findings() {
-		if (!serverSendsFindings()) {
-			return derivedFindings();
-		}
 		return Api.entries(this.json, "findings")
 			.stream()
 			.map((finding) -> new Finding(finding.getString("severity", "warning"), finding.getString("detail", ""),
@@ -98,53 +80,13 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	 * why locks do not work.
 	 */
 	boolean isChrootMissing() {
-		return serverSendsFindings() && Api.entries(this.json, "findings")
+		return Api.entries(this.json, "findings")
 			.stream()
 			.anyMatch((finding) -> "chroot-missing".equals(finding.getString("code")));
 	}
 
-	private boolean serverSendsFindings() {
-		return this.json.has("findings");
-	}
-
-	/** Derives the findings for an older server. */
-	private List<Finding> derivedFindings() {
-		List<Finding> findings = new ArrayList<>();
-		if (refusesNewConnections()) {
-			findings
-				.add(new Finding("critical", "The server's session works, but too few members answer a new connection.",
-						"Check the firewall, and see maxClientCnxns in 'Run many applications'."));
-		}
-		else if (!this.json.getBoolean("quorum")) {
-			findings
-				.add(new Finding("critical", "ZooKeeper has no quorum. Nothing can be written.", CHECK_THE_MEMBERS));
-		}
-		for (JsonObject member : members()) {
-			String name = "ZooKeeper member " + member.getString("address");
-			if (role(member).equals("unreachable")) {
-				String problem = isResponding(member) ? " runs, but reports no role." : " does not answer.";
-				findings.add(new Finding("warning", name + problem, CHECK_THE_MEMBERS));
-			}
-			else if (role(member).equals("standalone") && members().size() > 1) {
-				findings.add(new Finding("warning", name + " runs alone, with data and locks of its own.",
-						CHECK_THE_MEMBERS));
-			}
-		}
-		return findings;
-	}
-
-	/**
-	 * The server queries each member over a new connection, which a member refuses once
-	 * {@code maxClientCnxns} is reached. A working session proves that there is a quorum.
-	 */
-	private boolean refusesNewConnections() {
-		long silent = voters().stream().filter((voter) -> !isResponding(voter)).count();
-		boolean tooFewRespond = silent > 0 && 2 * silent >= voters().size();
-		return this.sessionWorks && !this.json.getBoolean("quorum") && tooFewRespond;
-	}
-
 	private List<JsonObject> voters() {
-		return members().stream().filter((member) -> member.getBoolean("voter", true)).toList();
+		return members().stream().filter((member) -> member.getBoolean("voter")).toList();
 	}
 
 	private static String role(JsonObject member) {
@@ -152,16 +94,12 @@ record EnsembleReport(JsonObject json, boolean sessionWorks) {
 	}
 
 	private static String stateOrRole(JsonObject member) {
-		String state = member.getString("state", "serving");
+		String state = member.getString("state");
 		return state.equals("serving") ? role(member) : state;
 	}
 
-	/**
-	 * Servers up to 0.1.0-preview.3 do not send the field {@code answers}, so for them
-	 * any role other than "unreachable" counts.
-	 */
 	private static boolean isResponding(JsonObject member) {
-		return member.getBoolean("answers", !role(member).equals("unreachable"));
+		return member.getBoolean("answers");
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.util.List;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
-import io.roster.command.services.CallOverview;
 import io.roster.command.terminal.Failure;
 
 /**
@@ -22,7 +21,7 @@ record LimitReport(List<String> warnings, List<String> unknown) {
 	 */
 	static LimitReport read(Api api) {
 		try {
-			JsonObject limits = api.read("/ensemble/limits").requireFound(CallOverview.OLD_SERVER).requireSuccess();
+			JsonObject limits = api.read("/ensemble/limits").requireSuccess();
 			return new LimitReport(
 					limits.getArray("near").stream().map((text) -> text + " See 'Capacity' in the manual.").toList(),
 					limits.getArray("unknown").stream().map(String::valueOf).toList());

@@ -33,8 +33,7 @@ record ReserveReport(List<JsonObject> centres, List<JsonObject> failing) {
 					ValueUsage.objects(response, "failingImports"));
 		}
 		catch (Failure ex) {
-			// Older servers do not support reserves. Any other failure is reported by the
-			// other requests.
+			// The other requests report a server that fails.
 			return new ReserveReport(List.of(), List.of());
 		}
 	}

@@ -260,10 +260,9 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			terminal().printError("refused configuration is not shown: " + ex.getMessage());
 			return;
 		}
-		// Older servers do not send these fields.
-		MissedValues missed = new MissedValues(configuration.getObject("missed", new JsonObject()));
+		MissedValues missed = new MissedValues(configuration.getObject("missed"));
 		missed.describe(MAX_LISTED).forEach((problem) -> this.findings.add(new Finding(WARNING, problem)));
-		checkRefusedValues(configuration.getObject("refused", new JsonObject()));
+		checkRefusedValues(configuration.getObject("refused"));
 	}
 
 	private void checkRefusedValues(JsonObject refused) {
@@ -290,8 +289,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			}
 		}
 		catch (Failure ex) {
-			// Older servers do not support lanes. Any other failure is reported by the
-			// earlier checks.
+			// The other requests report a server that fails.
 		}
 	}
 

@@ -130,8 +130,7 @@ public final class TeamsCommand extends Subcommand implements Runnable {
 		}
 		// Send the id, because another team may have taken the name while the prompt was
 		// open.
-		String id = team.has("id") ? Api.path("&id=%s", team.getString("id")) : "";
-		send("DELETE", Api.path("/teams/%s?force=%s", name, force) + id, why);
+		send("DELETE", Api.path("/teams/%s?force=%s&id=%s", name, force, team.getString("id")), why);
 		printResult(Map.of("removed", name), "Removed the team " + name + ".");
 	}
 

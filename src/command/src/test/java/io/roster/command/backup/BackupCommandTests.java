@@ -74,14 +74,6 @@ class BackupCommandTests {
 	}
 
 	@Test
-	void aPartialBackupFromAnOlderServerDoesNotReplaceTheOldFile() throws IOException {
-		Path file = Files.writeString(this.folder.resolve("backup"), "old");
-		this.server.answer(CALL, 200, snapshot(), Map.of("Roster-Left-Out", "1"));
-		this.server.run("backup", file.toString()).assertFailed(1, "--partial");
-		assertThat(file).hasContent("old");
-	}
-
-	@Test
 	void aBackupIsCheckedAndListedWithoutAServer() throws IOException {
 		byte[] backup = snapshot();
 		Path file = Files.write(this.folder.resolve("backup"), backup);

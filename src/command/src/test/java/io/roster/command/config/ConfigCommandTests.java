@@ -45,8 +45,8 @@ class ConfigCommandTests {
 	void aChangeIsShownAndReplacesOnlyTheVersionThatWasRead() throws Exception {
 		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--why", "summer").lines())
 			.containsExactly("- price=3", "+ price=4", "Written.");
-		assertThat(this.server.lastRequest().header("If-Match")).containsExactly("\"7\"");
-		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("value", "4", "reason", "summer"));
+		assertThat(this.server.lastChange().header("If-Match")).containsExactly("\"7\"");
+		assertThat(this.server.lastChange().json()).isEqualTo(Map.of("value", "4", "reason", "summer"));
 	}
 
 	@Test
@@ -55,7 +55,7 @@ class ConfigCommandTests {
 		this.server.answer("PUT /config/new/price", 201, "{}");
 		assertThat(this.server.run("config", "set", "new", "price", "4").lines()).containsExactly("+ price=4",
 				"Written.");
-		assertThat(this.server.lastRequest().header("If-None-Match")).containsExactly("*");
+		assertThat(this.server.lastChange().header("If-None-Match")).containsExactly("*");
 	}
 
 	@Test
@@ -70,7 +70,7 @@ class ConfigCommandTests {
 	@ValueSource(strings = { "-1", "--json", "@file", "发票" })
 	void afterTwoDashesAValueIsTakenAsItIs(String value) throws Exception {
 		assertThat(this.server.run("config", "set", "--", "bikesvc", "price", value).lines()).contains("Written.");
-		assertThat(this.server.lastRequest().json()).containsEntry("value", value);
+		assertThat(this.server.lastChange().json()).containsEntry("value", value);
 	}
 
 	@ParameterizedTest
@@ -135,11 +135,6 @@ class ConfigCommandTests {
 	}
 
 	@Test
-	void anEarlierServerCannotConfirmTheUse() {
-		this.server.run("config", "set", "bikesvc", "price", "4", "--require-use").assertFailed(75, "not known");
-	}
-
-	@Test
 	void aRefusedDeletionIsShown() {
 		this.server.answer("GET /config/bikesvc", "{'properties':{},'deleted':{'price':{'instances':1,"
 				+ "'states':[{'state':'REFUSED','count':1,'examples':[{'instance':'a','reason':'is needed'}]}]}}}");
@@ -160,7 +155,7 @@ class ConfigCommandTests {
 		this.server.answer("DELETE /config/bikesvc/price?reason=not%20used", 204, "");
 		assertThat(this.server.run("config", "unset", "bikesvc", "price", "--why", "not used").lines())
 			.containsExactly("- price=3", "Written.");
-		assertThat(this.server.lastRequest().header("If-Match")).containsExactly("\"7\"");
+		assertThat(this.server.lastChange().header("If-Match")).containsExactly("\"7\"");
 	}
 
 	@ParameterizedTest
@@ -198,7 +193,7 @@ class ConfigCommandTests {
 		this.server.answer("GET /config/bikesvc/price/versions",
 				"{'versions':[{'version':'7','value':'3'},{'version':'5','value':'2'}]}");
 		assertThat(this.server.run("config", "revert", "bikesvc", "price").lines()).contains("+ price=2");
-		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("value", "2", "reason", "back to version 5"));
+		assertThat(this.server.lastChange().json()).isEqualTo(Map.of("value", "2", "reason", "back to version 5"));
 		this.server.run("config", "revert", "bikesvc", "price", "6").assertFailed(1, "no such version");
 	}
 
@@ -227,7 +222,7 @@ class ConfigCommandTests {
 			"history bikesvc price, 69", "get --json, 0", "get bikesvc --json, 0", "history bikesvc price --json, 0" })
 	void staleDataHasAWarning(String line, int code) {
 		this.server.answer("GET /config", "{'stale':true,'applications':[]}");
-		this.server.answer("GET /config/bikesvc", "{'stale':true,'properties':{'price':{'value':'3'}}}");
+		this.server.answer("GET /config/bikesvc", "{'stale':true,'properties':{'price':{'value':'3','usage':{}}}}");
 		this.server.answer("GET /config/bikesvc/price/versions", "{'stale':true,'versions':[]}");
 		this.server.run(("config " + line).split(" ")).assertFailed(code, "last known");
 	}

@@ -116,14 +116,6 @@ class ConfigStepsTests {
 		this.server.run("config", "undo", "shop", "--dry-run").assertFailed(69, "ZooKeeper");
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "history, 404, not-found", "undo, 405, method-not-allowed" })
-	void anEarlierServerMustBeUpgraded(String command, int status, String problem) {
-		this.server.answer(STEPS, status, "{'type':'urn:roster:problem:" + problem + "'}");
-		this.server.answer("GET /config/shop/history/undo", status, "{'type':'urn:roster:problem:" + problem + "'}");
-		this.server.run("config", command, "shop").assertFailed(1, "Upgrade registry-server");
-	}
-
 	@Test
 	void theHistoryMarksUndosAndRollbacks() {
 		this.server.answer(STEPS, """
@@ -214,14 +206,6 @@ class ConfigStepsTests {
 		run.assertFailed(1, "somebody is writing");
 		assertThat(run.out()).startsWith("Rollback to before step 7 ");
 		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("before", "7", "force", false));
-	}
-
-	@Test
-	void anEarlierServerCannotRollBackToBeforeAStep() {
-		this.server.answer("GET /config/shop/history/rollback?before=7", 400,
-				"{'type':'urn:roster:problem:invalid-request','detail':'version is missing.'}");
-		this.server.run("config", "rollback", "shop", "--before", "7").assertFailed(1, "Upgrade registry-server");
-		assertThat(this.server.calls()).doesNotContain(ROLLBACK);
 	}
 
 	private Run atTerminal(String typed, String... arguments) {

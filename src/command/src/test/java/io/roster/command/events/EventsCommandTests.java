@@ -139,13 +139,6 @@ class EventsCommandTests {
 		assertThat(this.server.run("events", "--json").json().getArray("events")).hasSize(1_001);
 	}
 
-	@Test
-	void anEarlierServerShowsItsLatestChangesOnce() throws Exception {
-		answerWithLargeImports();
-		this.server.answer("GET /changes?area=INSTANCE&limit=11000", 400, "{'detail':'The limit is 1000.'}");
-		assertThat(this.server.run("events", "--json").json().getArray("events")).hasSize(1_000);
-	}
-
 	private String answerWithLargeImports() {
 		String change = "{'at':'%s','area':'CONFIGURATION','name':'shop','detail':'a','value':'1','by':'ann'}"
 			.formatted(Instant.now());

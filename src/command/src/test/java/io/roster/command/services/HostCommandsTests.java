@@ -58,13 +58,6 @@ class HostCommandsTests {
 		this.server.run("services", "--host", "vm", "--json").assertFailed(0, "last known");
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "services", "drain", "undrain" })
-	void anEarlierServerMustBeUpgraded(String command) {
-		answerAll(404, "{'type':'urn:roster:problem:not-found'}");
-		this.server.run(command, "--host", "vm").assertFailed(1, "Upgrade registry-server");
-	}
-
 	@Test
 	void aMissingKeyIsNamed() {
 		answerAll(401, "");
@@ -171,11 +164,9 @@ class HostCommandsTests {
 	}
 
 	@Test
-	void aListOfHostsThatIsStaleOrUnsupportedFails() {
+	void aListOfHostsThatIsStaleFails() {
 		this.server.answer("GET /hosts", "{'stale':true,'hosts':[]}");
 		this.server.run("hosts").assertFailed(69, "last known");
-		this.server.answer("GET /hosts", 404, "{'type':'urn:roster:problem:not-found'}");
-		this.server.run("hosts").assertFailed(1, "Upgrade registry-server");
 	}
 
 	private void answerAll(int status, String json) {
@@ -185,8 +176,8 @@ class HostCommandsTests {
 	}
 
 	private static String result(String status, boolean dryRun, String lastOf, String... entries) {
-		return "{'host':'vm','status':'%s','dryRun':%s,'lastOf':[%s],'instances':[%s]}".formatted(status, dryRun,
-				lastOf, String.join(",", entries));
+		return "{'host':'vm','status':'%s','dryRun':%s,'lastOf':[%s],'absent':[],'instances':[%s]}".formatted(status,
+				dryRun, lastOf, String.join(",", entries));
 	}
 
 	private static String entry(String service, String outcome, String status) {

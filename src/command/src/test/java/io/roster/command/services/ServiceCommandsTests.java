@@ -30,6 +30,8 @@ class ServiceCommandsTests {
 	@BeforeEach
 	void prepare() {
 		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':3,'up':2},{'name':'unread'}]}");
+		this.server.answer("GET /calls?service=bikesvc", "{'calls':[]}");
+		this.server.answer("GET /lanes", "{'lanes':[]}");
 		this.server.answer("GET /services/bikesvc", """
 				{'instances':[{'id':'a','address':'10.0.0.1','port':80,'status':'UP'},
 				{'id':'b','address':'10.0.0.1','port':81,'status':'UP','suspect':true},
@@ -47,7 +49,7 @@ class ServiceCommandsTests {
 		assertThat(this.server.run("services", "bikesvc").lines()).containsExactly(
 				"ADDRESS       STATUS           SINCE  ID", "10.0.0.1:80   UP                      a",
 				"10.0.0.1:81   SUSPECT                 b", "[fd00::1]:80  DRAINING by ann         c", "",
-				"Called by: unknown (the server has an older version)");
+				"Called by: none reported");
 	}
 
 	@Test

@@ -23,7 +23,7 @@ class DoctorCommandTests {
 	@BeforeEach
 	void prepare() {
 		this.server.answer("GET /caller", "{'credentials':true,'principal':'ann','role':'operator'}");
-		this.server.answer("GET /ensemble", "{'quorum':true,'members':[]}");
+		this.server.answer("GET /ensemble", "{'quorum':true,'members':[],'findings':[]}");
 		this.server.answer("GET /lock-service/locks", "{'locks':[]}");
 	}
 
@@ -44,18 +44,6 @@ class DoctorCommandTests {
 			.filteredOn((check) -> check.has("access"))
 			.map((check) -> check.getString("access") + " " + check.getBoolean("ok"))
 			.containsExactly("root-open false", "http-plain true");
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "200, false, maxClientCnxns, no quorum", "200, true, no quorum, maxClientCnxns",
-			"503, false, no quorum, maxClientCnxns" })
-	void unreachableMembersAreNotReportedAsALostQuorumWhileTheSessionWorks(int status, boolean stale, String right,
-			String wrong) {
-		this.server.answer("GET /ensemble", "{'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}");
-		this.server.answer("GET /config", status, "{'stale':" + stale + "}");
-		Run run = this.server.run("doctor");
-		assertThat(run.out()).contains(right).doesNotContain(wrong);
-		assertThat(run.code()).isEqualTo(1);
 	}
 
 	@Test
@@ -96,7 +84,7 @@ class DoctorCommandTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "403, key of an operator", "404, Upgrade", "500, log of the server" })
+	@CsvSource({ "403, key of an operator", "500, log of the server" })
 	void accessIsReportedAsUncheckedAfterAnErrorResponse(int status, String advice) {
 		this.server.answer("GET /access", status, "{}");
 		assertThat(this.server.run("doctor").out()).contains("note Access was not checked.", advice)

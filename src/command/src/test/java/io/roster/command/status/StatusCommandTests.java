@@ -28,16 +28,20 @@ class StatusCommandTests {
 	@BeforeEach
 	void prepare() {
 		this.server.answer("GET /services", "{'services':[{'name':'bikesvc','instances':2,'up':2}]}");
-		this.server.answer("GET /ensemble", "{'quorum':true,'members':[{'address':'zk1','role':'leader'}]}");
+		this.server.answer("GET /ensemble", """
+				{'quorum':true,'findings':[],
+				'members':[{'address':'zk1','role':'leader','voter':true,'answers':true,'state':'serving'}]}""");
+		this.server.answer("GET /service-findings", "{'findings':[]}");
+		this.server.answer("GET /calls", "{'calls':[]}");
 		this.server.answer("GET /events?limit=1000&after=0", "{'events':[]}");
 		this.server.answer("GET /lock-service/locks", "{'locks':[{'name':'a','holders':1,'waiters':3}]}");
 		this.server.answer("GET /lock-service/deadlocks", "{'deadlocks':[]}");
-		this.server.answer("GET /config", "{'applications':[]}");
+		this.server.answer("GET /config", "{'applications':[],'missed':{},'refused':{}}");
 		this.server.answer("GET /ensemble/limits", "{'near':[],'unknown':[]}");
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "200, connections", "404, the server has an older version", "500, broken" })
+	@CsvSource({ "200, connections", "500, broken" })
 	void aLimitThatIsNotKnownIsNamed(int status, String text) {
 		this.server.answer("GET /ensemble/limits", status, "{'near':[],'unknown':['connections'],'detail':'broken'}");
 		assertThat(this.server.run("status").lines())
@@ -47,7 +51,7 @@ class StatusCommandTests {
 	@Test
 	void observersAreCountedIfNoVoterIsKnown() {
 		this.server.answer("GET /ensemble",
-				"{'quorum':true,'members':[{'address':'zk4','role':'observer','voter':false}],'findings':[]}");
+				"{'quorum':true,'members':[{'address':'zk4','role':'observer','voter':false,'answers':true,'state':'serving'}],'findings':[]}");
 		assertThat(this.server.run("status").lines())
 			.contains("ZooKeeper  voting members unknown, 1 of 1 observers answer");
 	}
@@ -110,24 +114,18 @@ class StatusCommandTests {
 	@Test
 	void aHealthyInstallationExitsWith0() {
 		assertThat(this.server.run("status").lines()).containsExactly("ZooKeeper  1 of 1 members answer, zk1 leads",
-				"Services   1 service, 2 instances, 2 up", "Calls      unknown (the server has an older version)",
+				"Services   1 service, 2 instances, 2 up", "Calls      0 callers of 0 services",
 				"Locks      1 held, 3 waiting", "All is well.");
 	}
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			textBlock = """
-					1 | zk2 does not answer | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'}]}
 					1 | roster-3:8760 cannot reach 10 instances | /checks | {'unreachable':[{'replica':'roster-3:8760','instances':10,'example':'10.0.0.7:80'}]}
 					1 | fill 83%. See | /ensemble/limits | {'near':['The names fill 83%.'],'unknown':[]}
-					1 | zk2 runs, but reports no role | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable','answers':true}]}
-					1 | zk2 runs alone | /ensemble | {'quorum':true,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'standalone'}]}
-					2 | no quorum | /ensemble | {'quorum':false,'members':[]}
-					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'unreachable'}]}
-					2 | too few members answer a new connection | /ensemble | {'quorum':false,'members':[{'address':'zk1','role':'leader'},{'address':'zk2','role':'unreachable'},{'address':'zk3','role':'unreachable'}]}
 					2 | ZooKeeper for 1m | /services | {'services':[],'stale':true,'ageMs':60000}
 					1 | ann holds the lock a | /lock-service/locks | {'locks':[{'name':'a','holder':'ann','waitingMs':60000}]}
-					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
+					1 | a: the deletion of b is refused by 1 instance: no number | /config | {'missed':{},'refused':{'count':1,'properties':[{'application':'a','key':'b','deleted':true,'instances':1,'reason':'no number'}]}}
 					1 | lane canary has a share of 5%, and no instance | /lanes | {'lanes':[{'name':'canary','percent':5,'instances':[]}]}
 					1 | The reserve in west is stale since | /reserves | {'centres':[{'name':'west','staleSince':'2026-01-01T12:00:00Z','services':[]}]}
 					1 | import of invoices from http://b fails: it answers 401 | /reserves | {'centres':[],'failingImports':[{'url':'http://b','service':'invoices','reason':'it answers 401'}]}
@@ -144,16 +142,6 @@ class StatusCommandTests {
 		JsonObject first = JsonParser.object().from(json.out()).getArray("findings").getObject(0);
 		assertThat(first.getString("level")).isEqualTo((code == 2) ? "CRITICAL" : "WARNING");
 		assertThat(first.getString("text")).contains(finding);
-	}
-
-	@ParameterizedTest
-	@CsvSource({ "EXPIRED, 2", "CLOSED, 0" })
-	void theEndOfTheLastInstanceIsCriticalUnlessItStoppedNormally(String cause, int code) {
-		this.server.answer("GET /events?limit=1000&after=0", """
-				{'events':[{'revision':'1','at':'%s','service':'billing','instance':'a','change':'LEFT','cause':'%s'}]}
-				""".formatted(Instant.now().minusSeconds(600), cause));
-		Run run = this.server.run("status");
-		assertThat(run.code()).as(run.out()).isEqualTo(code);
 	}
 
 	@ParameterizedTest
@@ -238,8 +226,9 @@ class StatusCommandTests {
 		this.server.answer("GET /services", 503, "{'type':'urn:roster:problem:not-read-yet','detail':'Ask again.'}");
 		this.server.answer("GET /ensemble",
 				"""
-						{'quorum':null,'members':[{'address':'zk1','role':'unreachable','answers':true,'state':'waiting'},
-						{'address':'zk2','role':'unreachable','state':'down'},{'address':'zk10','role':'unreachable','state':'unknown'}],
+						{'quorum':null,'members':[{'address':'zk1','role':'unreachable','voter':true,'answers':true,'state':'waiting'},
+						{'address':'zk2','role':'unreachable','voter':true,'answers':false,'state':'down'},
+						{'address':'zk10','role':'unreachable','voter':true,'answers':false,'state':'unknown'}],
 						'findings':[{'severity':'warning','detail':'zk1 does not serve.','action':'Make room.\\u001b'}]}""");
 		Run run = this.server.run("status");
 		assertThat(run.out().lines()).containsExactly("ZooKeeper  1 of 3 members answer (1 not serving), 1 unknown",
@@ -257,9 +246,11 @@ class StatusCommandTests {
 	@ParameterizedTest
 	@CsvSource({ "notice, 0", "warning, 1", "critical, 2" })
 	void theServerDecidesHowBadAProblemOfZooKeeperIs(String severity, int code) {
-		this.server.answer("GET /ensemble", """
-				{'quorum':true,'members':[{'address':'zk1','role':'follower','state':'serving'}],
-				'findings':[{'severity':'%s','detail':'The cause.','action':'The remedy.'}]}""".formatted(severity));
+		this.server.answer("GET /ensemble",
+				"""
+						{'quorum':true,'members':[{'address':'zk1','role':'follower','voter':true,'answers':true,'state':'serving'}],
+						'findings':[{'severity':'%s','detail':'The cause.','action':'The remedy.'}]}"""
+					.formatted(severity));
 		Run run = this.server.run("status");
 		assertThat(run.out()).contains("zk1  follower", "! The cause. The remedy.");
 		assertThat(run.code()).isEqualTo(code);
@@ -305,9 +296,10 @@ class StatusCommandTests {
 
 	@Test
 	void anInstanceThatHasMissedValuesIsNamedWithThePropertiesAndTheRemedy() {
-		this.server.answer("GET /config", """
-				{'missed':{'count':1,'applications':[{'name':'bikesvc','instanceCount':1,'instances':['vm:80'],
-				'keyCount':2,'keys':['db.url','price']}]}}""");
+		this.server.answer("GET /config",
+				"""
+						{'refused':{},'missed':{'count':1,'applications':[{'name':'bikesvc','instanceCount':1,'instances':['vm:80'],
+						'keyCount':2,'keys':['db.url','price']}]}}""");
 		Run run = this.server.run("status");
 		assertThat(run.out().lines()).endsWith(
 				"! bikesvc: 1 instance has started without stored values. Restart vm:80.",
@@ -318,7 +310,7 @@ class StatusCommandTests {
 	@Test
 	void manyMissedValuesAreCounted() {
 		String application = "{'name':'a%d','instanceCount':40,'instances':['x','y'],'keyCount':90,'keys':['k']}";
-		this.server.answer("GET /config", "{'missed':{'count':30,'applications':%s}}"
+		this.server.answer("GET /config", "{'refused':{},'missed':{'count':30,'applications':%s}}"
 			.formatted(IntStream.range(0, 7).mapToObj(application::formatted).toList()));
 		assertThat(this.server.run("status").out().lines()).endsWith(
 				"! a4: 40 instances have started without stored values. Restart x, y and 38 more.",

@@ -40,13 +40,7 @@ class TeamsCommandTests {
 	}
 
 	@Test
-	void aTeamIsRemovedWithoutForceByDefault() {
-		this.server.answer("DELETE /teams/a?force=false", 204, "");
-		assertThat(this.server.run("teams", "remove", "a", "--yes").lines()).containsExactly("Removed the team a.");
-	}
-
-	@Test
-	void aRemovalNamesTheIdOfTheTeamThatWasShown() {
+	void aRemovalNamesTheIdOfTheTeamThatWasShownAndUsesNoForce() {
 		this.server.answer("GET /teams", "{'teams':[{'name':'a','id':'2a','state':'ADDED'}]}");
 		this.server.answer("DELETE /teams/a?force=false&id=2a", 204, "");
 		assertThat(this.server.run("teams", "remove", "a", "--yes").lines()).containsExactly("Removed the team a.");
