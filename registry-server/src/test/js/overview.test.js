@@ -2,12 +2,14 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 
 import { setLanguage } from 'console/i18n.js';
-import { applyEvent } from 'console/model.js';
+import { applyEvent, onStreamLost } from 'console/model.js';
 import { findProblems, loadWarnings } from 'console/overview/attention.js';
+import { view } from 'console/overview/overview.js';
 import { ensembleFindings } from 'console/shared/ensemble-findings.js';
 import { state } from 'console/store.js';
 import { advance, ago, HOUR, MINUTE, SECOND } from './support/clock.js';
 import * as events from './support/events.js';
+import { draw, textsOf } from './support/page.js';
 import { recordRequests } from './support/requests.js';
 
 const { activity, drained, instance, lost, queue, sendActivity, sendCalls, sendInstances, sendLocks } = events;
@@ -70,6 +72,20 @@ test('nothing needs attention before the first event, or while all is well', () 
   sendLocks(queue('orders', 'anna', SECOND));
   sendCalls({ calls: [{ caller: 'shop', service: 'bikes', instances: 1, state: 'WELL', failedPercent: 0 }] });
   assert.deepEqual(findProblems(), []);
+});
+
+test('the overview is calm only while it has the findings of the server', () => {
+  const shown = () => textsOf(draw(view({ query: {} })), '.attention > li');
+  const unknown = 'Whether services are down is not known yet.';
+  sendInstances(instance('bikes', '10.0.0.1'));
+  assert.deepEqual(shown(), [unknown]);
+  sendFindings();
+  assert.deepEqual(shown(), ['Nothing needs attention.']);
+  onStreamLost();
+  assert.deepEqual(shown(), [unknown]);
+  sendEnsemble({ findings: [MEMBER_DOWN] });
+  assert.equal(shown()[0], unknown);
+  assert.match(shown()[1], /zk2:2181 is down/);
 });
 
 test('red comes before yellow, grey and planned work', () => {

@@ -256,6 +256,8 @@ function hasDarkTheme(root) {
 function onStreamStatus(status) {
   if (status === 'live') {
     model.onStreamStart();
+  } else if (status === 'lost') {
+    model.onStreamLost();
   }
   // An outage is measured from the first failure, across all attempts to reconnect.
   const isRetry = state.connection.status === 'lost' && status === 'connecting';

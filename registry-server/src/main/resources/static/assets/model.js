@@ -29,8 +29,10 @@ export const liveData = {
   deadlocks: [],
   /** The changes that operators have made, newest first. */
   changes: [],
-  /** The services that are down or partly down, the worst first. null until received. */
-  findings: null,
+  /** The services that are down or partly down, the worst first. */
+  findings: [],
+  /** Whether the findings are current. A server sends none until it has read its history. */
+  knowsFindings: false,
   /** The values and deletions that running instances refuse. */
   refusals: { count: 0, properties: [] },
   /** The applications whose instances have started without stored values. */
@@ -75,6 +77,11 @@ export function onStreamStart() {
   activityById.clear();
 }
 
+/** Marks the findings as outdated, because the next stream may come from a server that starts. */
+export function onStreamLost() {
+  liveData.knowsFindings = false;
+}
+
 /** Updates the model with an event from the stream. Ignores unknown events. */
 export function applyEvent(event, data) {
   handlers[event]?.(data);
@@ -92,6 +99,7 @@ const handlers = {
   },
   findings({ findings }) {
     liveData.findings = findings;
+    liveData.knowsFindings = true;
   },
   refusals(snapshot) {
     liveData.refusals = snapshot;

@@ -19,6 +19,7 @@ addMessages({
   en: {
     'overview.attention': 'What needs attention',
     'overview.well': 'Nothing needs attention.',
+    'overview.unjudged': 'Whether services are down is not known yet.',
     'overview.happened': 'What happened',
     'overview.all': 'All',
     'overview.filter': 'Show only',
@@ -55,6 +56,7 @@ addMessages({
   zh: {
     'overview.attention': '需要关注',
     'overview.well': '一切正常。',
+    'overview.unjudged': '尚不清楚是否有服务不可用。',
     'overview.happened': '事件',
     'overview.all': '全部',
     'overview.filter': '只显示',
@@ -316,22 +318,22 @@ export function view({ query }) {
 }
 
 function renderProblems(problems) {
-  const isCalm = problems.every(({ tone }) => !tone);
   return html`<section
     class="card ${problems.length === 0 ? 'one-line' : ''}"
     aria-labelledby="attention"
   >
     <h2 id="attention">${t('overview.attention')}</h2>
     <ul class="attention" aria-live="polite" aria-relevant="additions removals">
-      ${isCalm ? renderCalm() : nothing}
+      ${renderVerdict(problems)}
       ${repeat(problems, ({ kind, href }) => kind + href, renderProblem)}
     </ul>
   </section>`;
 }
 
-function renderCalm() {
-  if (!liveData.loaded || liveData.findings === null) {
-    return html`<li class="soft">${t('overview.unknown')}</li>`;
+function renderVerdict(problems) {
+  if (!liveData.loaded || !liveData.knowsFindings) {
+    return html`<li class="soft">${t('overview.unjudged')}</li>`;
   }
-  return html`<li class="calm">${t('overview.well')}</li>`;
+  const isCalm = problems.every(({ tone }) => !tone);
+  return isCalm ? html`<li class="calm">${t('overview.well')}</li>` : nothing;
 }

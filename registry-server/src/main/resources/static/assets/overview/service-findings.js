@@ -53,7 +53,7 @@ addMessages({
 
 /** Returns the findings of a level, the worst first: {name, text, note, href}. */
 export function findingsOfLevel(level) {
-  return (liveData.findings ?? [])
+  return liveData.findings
     .filter((finding) => finding.level === level)
     .map((finding) => ({
       name: finding.service,

@@ -14,17 +14,16 @@ import io.roster.command.api.InstanceEvent;
 import io.roster.command.terminal.Terminal;
 
 /**
- * Analyzes instance events for problems that the service list does not show: services
- * that have lost all instances, and flapping instances. A loss is a departure without a
- * normal stop. The thresholds of flapping match those of the console's overview. Lost
- * services are only determined here for servers that have no {@link ServiceReport}.
+ * Analyzes instance events for flapping instances, which the service list does not show.
+ * A loss is a departure without a normal stop. The thresholds of flapping match those of
+ * the console's overview.
  *
  * @param events the history, oldest event first
  */
 record InstanceLosses(List<InstanceEvent> events) {
 
 	/**
-	 * The period for which a lost service is reported.
+	 * The period whose events are analyzed.
 	 */
 	static final Duration REPORTING_PERIOD = Duration.ofHours(1);
 
@@ -50,27 +49,6 @@ record InstanceLosses(List<InstanceEvent> events) {
 			.filter(InstanceEvent::hasLeft)
 			.map(InstanceEvent::service)
 			.collect(Collectors.toCollection(HashSet::new));
-	}
-
-	/**
-	 * Returns a message, with the time and the cause, for each service that has no
-	 * instances and whose latest event is a loss. The age of the loss is not checked, so
-	 * the events must already be limited to the {@link #REPORTING_PERIOD}.
-	 * @param present the services that currently have instances
-	 */
-	List<String> describeLostServices(Set<String> present) {
-		Map<String, InstanceEvent> last = new LinkedHashMap<>();
-		for (InstanceEvent event : this.events) {
-			if (!present.contains(event.service())) {
-				last.put(event.service(), event);
-			}
-		}
-		return last.values()
-			.stream()
-			.filter(InstanceEvent::isLoss)
-			.map((loss) -> "%s: 0 up since %s (%s).".formatted(loss.service(), Terminal.formatTime(loss.at()),
-					loss.text()))
-			.toList();
 	}
 
 	/**

@@ -3,8 +3,6 @@ package io.roster.command.status;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
@@ -25,21 +23,6 @@ record ServiceCounts(List<JsonObject> services) {
 		int up = this.services.stream().mapToInt(ServiceCounts::up).sum();
 		return "%s, %s, %d up".formatted(Terminal.formatCount(this.services.size(), "service"),
 				Terminal.formatCount(instances, "instance"), up);
-	}
-
-	/** Returns the services that have instances, or whose instances are not read yet. */
-	Set<String> present() {
-		return this.services.stream()
-			.filter((service) -> service.getInt("instances", -1) != 0)
-			.map(ServiceCounts::name)
-			.collect(Collectors.toSet());
-	}
-
-	/** Describes the services without an instance that is up, for an older server. */
-	List<String> describeThoseDown() {
-		return outsideLanes().filter((service) -> instances(service) > 0 && up(service) == 0)
-			.map((service) -> "%s: 0 of %d instances are up.".formatted(name(service), instances(service)))
-			.toList();
 	}
 
 	/**
@@ -99,7 +82,7 @@ record ServiceCounts(List<JsonObject> services) {
 	}
 
 	private static int up(JsonObject service) {
-		return service.getInt("up", instances(service));
+		return service.getInt("up");
 	}
 
 }

@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.api.InstanceEvent;
-import io.roster.command.config.ValueUsage;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
@@ -18,20 +17,24 @@ import org.jspecify.annotations.Nullable;
  * down. The server decides which these are, and this class only words its findings.
  *
  * @param findings the findings of the server, the worst first
+ * @param failure why the findings are unknown, or {@code null} if they are known
  */
-record ServiceReport(List<JsonObject> findings) {
+record ServiceReport(List<JsonObject> findings, @Nullable String failure) {
 
 	/**
-	 * Fetches the report. Returns {@code null} if the server has an older version, or has
-	 * not read its history yet.
+	 * Fetches the report. An error is recorded in {@link #failure()} instead of being
+	 * thrown.
 	 */
-	static @Nullable ServiceReport read(Api api) {
+	static ServiceReport read(Api api) {
 		try {
-			return new ServiceReport(ValueUsage.objects(api.read("/service-findings").requireSuccess(), "findings"));
+			Api.Response response = api.read("/service-findings");
+			if (response.isNotReadYet()) {
+				return new ServiceReport(List.of(), "the server has not read its history yet.");
+			}
+			return new ServiceReport(Api.entries(response.requireSuccess(), "findings"), null);
 		}
 		catch (Failure ex) {
-			// Any other failure is reported by the other requests.
-			return null;
+			return new ServiceReport(List.of(), String.valueOf(ex.getMessage()));
 		}
 	}
 

@@ -216,19 +216,21 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 	private Set<String> checkServices(Api api, List<JsonObject> entries, Instant now) {
 		ServiceCounts services = new ServiceCounts(entries);
 		this.summary.put("Services", services.summary());
-		InstanceLosses losses = readLosses(api, now);
 		ServiceReport report = ServiceReport.read(api);
-		List<String> down = (report != null) ? report.describeDown() : services.describeThoseDown();
-		List<String> lost = (report != null) ? report.describeLost() : losses.describeLostServices(services.present());
-		down.forEach((text) -> addFinding(CRITICAL, text));
-		addFindings(CRITICAL, lost, "services have lost all instances. See: roster events");
-		if (report != null) {
-			addFindings(WARNING, report.describe("WARNING"), "services are partly down. See: roster services");
-			addFindings(NOTICE, report.describe("NOTICE"), "services lack a few instances. See: roster services");
+		InstanceLosses losses = new InstanceLosses(List.of());
+		if (report.failure() != null) {
+			// Monitoring would take the exit code 0 to mean that no service is down.
+			addFinding(WARNING, "Whether services are down is unknown: " + report.failure());
 		}
+		else {
+			losses = readLosses(api, now);
+		}
+		report.describeDown().forEach((text) -> addFinding(CRITICAL, text));
+		addFindings(CRITICAL, report.describeLost(), "services have lost all instances. See: roster events");
+		addFindings(WARNING, report.describe("WARNING"), "services are partly down. See: roster services");
+		addFindings(NOTICE, report.describe("NOTICE"), "services lack a few instances. See: roster services");
 		addFindings(WARNING, losses.describeFlappingInstances(now), "instances come and go. See: roster events");
-		for (String text : services.describePlannedWork(api, (report != null) ? report.downByService() : Map.of(),
-				MAX_LISTED)) {
+		for (String text : services.describePlannedWork(api, report.downByService(), MAX_LISTED)) {
 			this.plannedWork.add(new Finding(WARNING, new ProblemMessage(text, null)));
 		}
 		Set<String> affectedServices = losses.servicesWithDepartures();
@@ -244,9 +246,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 				.toList());
 		}
 		catch (Failure ex) {
-			// This is not a finding: a healthy server has no history yet just after its
-			// start.
-			terminal().printError("lost instances are not shown: " + ex.getMessage());
+			addFinding(NOTICE, "Whether instances come and go is unknown: " + ex.getMessage());
 			return new InstanceLosses(List.of());
 		}
 	}

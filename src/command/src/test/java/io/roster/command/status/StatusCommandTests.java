@@ -87,6 +87,37 @@ class StatusCommandTests {
 		assertThat(run.code()).isEqualTo(code);
 	}
 
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+			503 | {'type':'urn:roster:problem:not-read-yet'} | the server has not read its history yet.
+			500 | {'detail':'Read the log.'}                 | Read the log.
+			""")
+	void unknownFindingsAboutServicesNeedAttention(int status, String problem, String cause) {
+		this.server.answer("GET /service-findings", status, problem);
+		this.server.answer("GET /events?limit=1000&after=0", status, problem);
+		Run run = this.server.run("status");
+		assertThat(run.out().lines()).endsWith("Locks      1 held, 3 waiting",
+				"! Whether services are down is unknown: " + cause);
+		assertThat(run.code()).isOne();
+	}
+
+	@Test
+	void aServerThatHasReadItsHistoryAnswersForOneThatHasNot() {
+		this.other.answer("GET /services", "{'services':[]}");
+		this.other.answer("GET /ensemble", "{'quorum':true,'members':[],'findings':[]}");
+		this.other.answer("GET /service-findings", 503, "{'type':'urn:roster:problem:not-read-yet'}");
+		assertThat(Run.of("status", "--url", this.other.url() + "," + this.server.url()).lines())
+			.endsWith("All is well.");
+	}
+
+	@Test
+	void eventsThatCannotBeReadAreANotice() {
+		this.server.answer("GET /events?limit=1000&after=0", 500, "{}");
+		assertThat(this.server.run("status").lines()).last()
+			.asString()
+			.startsWith("! Whether instances come and go is unknown");
+	}
+
 	@Test
 	void eachServiceWithoutAnInstanceUpIsNamed() {
 		this.server.answer("GET /service-findings",

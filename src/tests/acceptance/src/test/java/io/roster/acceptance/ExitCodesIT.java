@@ -94,7 +94,8 @@ class ExitCodesIT {
 		await().atMost(BOUND)
 			.until(() -> call(this.cutOff, "GET", "/config/shop", "").body().contains("\"old\"")
 					&& call(this.cutOff, "GET", "/services/maps", "").body().contains("10.0.0.2")
-					&& call(this.cutOff, "GET", "/events", "").is(200)
+					&& call(this.cutOff, "GET", "/service-findings", "").is(200)
+					&& call(this.healthy, "GET", "/service-findings", "").is(200)
 					&& call(this.cutOff, "GET", "/changes", "").is(200)
 					&& read("/ensemble").contains("\"quorum\":true"));
 	}
