@@ -95,6 +95,9 @@ final class ScriptLines {
 		Awaitility.await("a leader")
 			.atMost(BOUND)
 			.until(() -> DataFolder.read(this.server, "/api/v1/ensemble").path("quorum").asBoolean(false));
+		Awaitility.await("the findings")
+			.atMost(BOUND)
+			.until(() -> DataFolder.read(this.server, "/api/v1/service-findings").has("findings"));
 	}
 
 	private void run(String command) throws IOException, InterruptedException {
