@@ -110,7 +110,7 @@ const handlers = {
   shares(snapshot) {
     liveData.shares = new Map(Object.entries(snapshot));
   },
-  calls({ calls, failures = [], ejections, cutOff, unknown, truncated }) {
+  calls({ calls, failures, ejections, cutOff, unknown, truncated }) {
     const groupBy = (reports, field) => Map.groupBy(reports, (report) => report[field]);
     liveData.calls = {
       loaded: true,
@@ -124,7 +124,7 @@ const handlers = {
       truncated,
     };
   },
-  reserves({ centres, failingImports = [] }) {
+  reserves({ centres, failingImports }) {
     liveData.failingImports = failingImports;
     liveData.centres = centres;
     const reserves = centres.flatMap(({ name: centre, staleSince, services }) =>

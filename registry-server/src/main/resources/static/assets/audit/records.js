@@ -45,7 +45,7 @@ async function loadChanges() {
   if (json === loadedChanges) {
     return;
   }
-  const changes = latest.length < COMPLETE_CHANGES ? latest : await loadAllChanges(latest);
+  const changes = latest.length < COMPLETE_CHANGES ? latest : await loadAllChanges();
   const revisionAtLimit = changes[COMPLETE_CHANGES - 1]?.revision;
   changeRecords = changes.map((change, index) => ({
     ...fromChange(change),
@@ -54,16 +54,8 @@ async function loadChanges() {
   loadedChanges = json;
 }
 
-async function loadAllChanges(latest) {
-  try {
-    return (await callApi('GET', 'changes?limit=' + MAX_CHANGES)).changes;
-  } catch (error) {
-    // An older server rejects the limit, and has no more changes.
-    if (error.status === 400) {
-      return latest;
-    }
-    throw error;
-  }
+async function loadAllChanges() {
+  return (await callApi('GET', 'changes?limit=' + MAX_CHANGES)).changes;
 }
 
 async function loadLocks() {

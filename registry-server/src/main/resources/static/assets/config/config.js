@@ -215,12 +215,8 @@ function renderApplication({ name, members, properties: count }) {
   </li>`;
 }
 
-/** Renders the properties that the server has found. An older server ignores the search. */
-function renderFound(found) {
-  if (!found) {
-    return html`<p class="note warn" role="status">${t('config.search.old')}</p>`;
-  }
-  const { total, properties } = found;
+/** Renders the found properties. The answer for the page of one application has none. */
+function renderFound({ total, properties } = { total: 0 }) {
   if (total === 0) {
     return nothing;
   }

@@ -92,7 +92,6 @@ addMessages({
       '{applications|application|applications}',
     'config.search.cut': '{shown} of {total} matching properties, with at least one of each ' +
       'application. Search for a longer text to see all.',
-    'config.search.old': 'The server that answered is too old to search properties and values.',
     'config.properties': 'Properties',
     'config.steps': 'Steps',
     'config.steps.about': 'A step is one change: a single value, or many values that were ' +
@@ -247,7 +246,6 @@ addMessages({
     'config.search.found': '找到 {total} 个配置项，分布在 {applications} 个应用中',
     'config.search.cut': '共 {total} 个配置项匹配，仅显示 {shown} 个，每个应用至少一个。' +
       '请输入更长的内容，以查看全部。',
-    'config.search.old': '响应请求的服务器版本过旧，无法搜索配置项和值。',
     'config.properties': '配置项',
     'config.steps': '变更记录',
     'config.steps.about': '每条记录是一次变更：单个值，或同时写入的多个值。',

@@ -16,7 +16,6 @@ import { findRecovery, liveData } from '../model.js';
 import { renderActivityList, groupActivity } from '../shared/activity.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
 import {
-  isResponding,
   renderTopology,
   memberLabel,
   renderMemberTable,
@@ -178,7 +177,7 @@ function describeObservers(observers) {
     return nothing;
   }
   return t('ensemble.observers', {
-    there: observers.filter(isResponding).length,
+    there: observers.filter((member) => member.answers).length,
     count: observers.length,
   });
 }
@@ -291,7 +290,7 @@ function renderElectionItem(openEpoch, election) {
  * respond without a role, and 'unreachable' for members that do not respond.
  */
 function renderMissingSettings(problem) {
-  const problemOf = (member) => (isResponding(member) ? 'roleless' : 'unreachable');
+  const problemOf = (member) => (member.answers ? 'roleless' : 'unreachable');
   const names = (ensemble?.members ?? [])
     .filter((member) => member.role === 'unreachable' && problemOf(member) === problem)
     .map(memberLabel);

@@ -158,8 +158,7 @@ export function loadWarnings() {
     accessWarnings = access.findings?.filter(({ severity }) => severity === 'warning') ?? [];
   });
   refresh('viewer', 'ensemble/limits', (limits) => {
-    // An older server has only the English texts.
-    nearLimits = limits.usage ?? limits.near?.map((text) => ({ text })) ?? [];
+    nearLimits = limits.usage ?? [];
   });
   refresh('viewer', 'checks', (checks) => {
     unreachableChecks = checks.unreachable ?? [];
@@ -317,7 +316,7 @@ function importProblems() {
 
 function limitProblems() {
   return nearLimits.map((usage) => ({
-    kind: ['limit', usage.limit ?? usage.text, usage.subject, usage.principal].join(' '),
+    kind: ['limit', usage.limit, usage.subject, usage.principal].join(' '),
     text: describeLimit(usage),
     manualPage: 'reference/capacity.md#limits-that-come-suddenly',
   }));

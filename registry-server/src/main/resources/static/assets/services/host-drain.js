@@ -105,7 +105,7 @@ export function askHostChange(host, key) {
 
 const needsChange = ({ outcome }) => outcome !== 'UNCHANGED';
 
-function linesOf({ instances, absent = [] }) {
+function linesOf({ instances, absent }) {
   return [...instances, ...absent.map((line) => ({ ...line, isAbsent: true }))];
 }
 

@@ -102,7 +102,7 @@ async function fetchReasons(instances) {
     const { reasons } = await callApi('GET', path, { signal: AbortSignal.timeout(TIMEOUT_MS) });
     return Map.groupBy(reasons, (each) => keyOf(each.service, each.instance, each.status));
   } catch {
-    // An older server has no reasons, and the state of the connection is shown elsewhere.
+    // The state of the connection is shown elsewhere.
     return new Map();
   }
 }

@@ -89,7 +89,7 @@ function translateOr(key, english, values) {
  * Returns the findings in the user's language, worst first: {key, severity, tone, detail, action}.
  * A notice has no tone, unless a certificate expires.
  */
-export function ensembleFindings({ findings = [] }) {
+export function ensembleFindings({ findings }) {
   return findings.map(({ code, severity, detail, action, values }) => ({
     key: code + (values.member ?? values.place ?? '') + (values.subject ?? ''),
     severity,

@@ -22,23 +22,14 @@ export function memberLabel(member) {
   return t('election.m', { id: member.id });
 }
 
-/**
- * Returns the role of a serving member, and the state of any other member. An older server reports
- * no state.
- */
+/** Returns the role of a serving member, and the state of any other member. */
 function stateOf(member) {
-  if (member.state === undefined) {
-    return member.role === 'unreachable' ? 'unknown' : member.role;
-  }
   return member.state === 'serving' ? member.role : member.state;
 }
 
 export function membersInState(members, ...states) {
   return members.filter((member) => states.includes(stateOf(member)));
 }
-
-/** Returns whether a member responds. An older server reports only the role. */
-export const isResponding = (member) => member.answers ?? member.role !== 'unreachable';
 
 /**
  * Counts the voting members: all of them, those that respond (there), serve or have an unknown
@@ -48,7 +39,7 @@ export function countVoters(members) {
   const voters = members.filter((member) => member.voter);
   return {
     all: voters.length,
-    there: voters.filter(isResponding).length,
+    there: voters.filter((member) => member.answers).length,
     serving: membersInState(voters, 'leader', 'follower', 'standalone').length,
     unknown: membersInState(voters, 'unknown').length,
     needed: Math.floor(voters.length / 2) + 1,

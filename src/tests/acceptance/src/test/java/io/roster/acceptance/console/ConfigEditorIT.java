@@ -8,7 +8,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import com.microsoft.playwright.Locator;
-import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.roster.acceptance.Http;
 import org.jspecify.annotations.NullMarked;
@@ -157,13 +156,10 @@ class ConfigEditorIT extends AbstractConfigConsole {
 	}
 
 	@Test
-	void anErrorOfAnOlderServerIsShownWithoutItsLine() {
-		try (ConsolePage console = edit("older")) {
-			console.page()
-				.route("**/file/diff*", (route) -> route.fulfill(new Route.FulfillOptions().setStatus(400)
-					.setBody("{\"field\": \"text\", \"detail\": \"Line 1: no good\"}")));
-			review(console, "a=1");
-			assertThat(console.main().locator(".editor").getByRole(AriaRole.ALERT)).containsText("Line 1: no good");
+	void anErrorWithoutALineIsShown() {
+		try (ConsolePage console = edit("cycle")) {
+			review(console, "a: &a [*a]");
+			assertThat(console.main().locator(".editor").getByRole(AriaRole.ALERT)).containsText("refers to itself");
 		}
 	}
 
