@@ -36,7 +36,7 @@ test('the server gets the text unchanged, and chooses its format', async () => {
   for (const text of ['a=1\na=2', 'a: |\n  1']) {
     const calls = answerWith(fileWith({}));
     await parseText('shop', text);
-    assert.equal(calls[0].request, 'POST config/shop/file/diff?unique=true&checkProperties=true');
+    assert.equal(calls[0].request, 'POST config/shop/file/diff?checkProperties=true');
     assert.deepEqual(calls[0].body, { text });
   }
 });
@@ -80,7 +80,7 @@ test('a document for a profile is refused with its line and its profile', async 
 test('the text of a profile is compared with the application to name its profiles', async () => {
   const calls = answerWith({ status: 400, field: 'profile' }, PROFILE_FILE);
   await assert.rejects(parseText('shop,prod', PROFILE_TEXT), { line: 4, profiles: ['dev'] });
-  assert.equal(calls[1].request, 'POST config/shop/file/diff?unique=true&checkProperties=true');
+  assert.equal(calls[1].request, 'POST config/shop/file/diff?checkProperties=true');
 });
 
 test('comments differ from values, names and separators that look like them', async () => {

@@ -51,7 +51,7 @@ function lineOfProfile(text) {
 }
 
 async function compareText(application, text, signal) {
-  const path = apiPath`config/${application}/file/diff?unique=true&checkProperties=true`;
+  const path = apiPath`config/${application}/file/diff?checkProperties=true`;
   const body = { text };
   try {
     const { changes, unchanged, warnings = [], format } = await callApi('POST', path, { body, signal });

@@ -19,22 +19,20 @@ record FileBody(@Schema(description = "The file.", example = "ride.price: 2.75")
 
 	/**
 	 * Parses the text as a configuration file, rejecting a missing or invalid text.
-	 * @param unique whether to reject a YAML document with two values for a property
 	 */
-	ConfigFile read(boolean unique) {
-		if (unique) {
-			YamlDuplicates.reject(requireText(), this.format);
-		}
+	ConfigFile read() {
 		return ConfigFile.read(requireText(), this.format);
 	}
 
 	/**
-	 * Rejects the {@link PropertiesMistakes}, and returns this file with its format.
+	 * Rejects {@link YamlDuplicates} or {@link PropertiesMistakes}, and returns this file
+	 * with its format.
 	 */
-	FileBody withCheckedProperties() {
+	FileBody checked() {
 		String content = requireText();
 		FileFormat actualFormat = (this.format != null) ? this.format : FileFormat.detectWithEscapes(content);
-		if (actualFormat != FileFormat.PROPERTIES) {
+		if (actualFormat == FileFormat.YAML) {
+			YamlDuplicates.reject(content);
 			return new FileBody(content, actualFormat);
 		}
 		PropertiesMistakes.find(content).ifPresent(FileBody::reject);

@@ -66,19 +66,18 @@ class StepController {
 	 * Compares a file with the stored values, and returns the differences and warnings.
 	 * Writes nothing, but fails if the changes would be rejected.
 	 */
-	@Operation(summary = "List what a file would change")
+	@Operation(summary = "List what a file would change",
+			description = "With checkProperties=true, a YAML or properties file is rejected if a document has two values "
+					+ "for a property. So is nested YAML in a properties file.")
 	@PostMapping("/file/diff")
-	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body,
-			@Parameter(description = "Whether to reject a YAML document with two values for a property",
-					example = "true") @RequestParam(defaultValue = "false") boolean unique,
-			@Parameter(
-					description = "Whether to reject properties with two values for a property in one document, or with nested YAML. "
-							+ "The problem has line, and the cause NESTED_YAML, or DUPLICATE with key and firstLine",
-					example = "true") @RequestParam(defaultValue = "false") boolean checkProperties,
+	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body, @Parameter(
+			description = "Whether to reject two values for a property in one document, and nested YAML in properties. "
+					+ "The problem has line. For properties, it also has the cause NESTED_YAML, or DUPLICATE with key and firstLine",
+			example = "true") @RequestParam(defaultValue = "false") boolean checkProperties,
 			HttpServletRequest request) {
 		String valid = PropertyKey.requireValidApplication(application);
-		FileBody checked = checkProperties ? body.withCheckedProperties() : body;
-		ConfigFile file = checked.read(unique);
+		FileBody checked = checkProperties ? body.checked() : body;
+		ConfigFile file = checked.read();
 		return compareAndValidate(valid, () -> {
 			DiffView diff = DiffView.compare(valid, file, this.tree);
 			requireNoProblems(valid, file, diff);

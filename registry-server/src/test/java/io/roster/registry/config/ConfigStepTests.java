@@ -210,15 +210,8 @@ class ConfigStepTests extends AbstractServerTests {
 		assertThat(ApiClient.json(editorDiff("a=1\nb=2\n}")).path("line").asInt()).isEqualTo(3);
 	}
 
-	@Test
-	void uniqueAloneChecksOnlyYaml() throws Exception {
-		String path = "/api/v1/config/twice/file/diff?unique=true";
-		assertThat(this.api.send("POST", path, ApiClient.body("text", "a=1\na=2")).statusCode()).isEqualTo(200);
-		assertThat(this.api.send("POST", path, ApiClient.body("text", "a: 1\na: 2")).statusCode()).isEqualTo(400);
-	}
-
 	private HttpResponse<String> editorDiff(String text) throws Exception {
-		return this.api.send("POST", "/api/v1/config/twice/file/diff?unique=true&checkProperties=true",
+		return this.api.send("POST", "/api/v1/config/twice/file/diff?checkProperties=true",
 				ApiClient.body("text", text));
 	}
 

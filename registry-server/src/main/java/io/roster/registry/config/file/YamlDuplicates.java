@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Set;
 
 import io.roster.http.problem.InvalidRequestException;
-import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
@@ -35,17 +34,12 @@ public final class YamlDuplicates {
 	}
 
 	/**
-	 * Rejects a YAML text in which a document has two values for a property. Ignores
-	 * other formats, and leaves syntax errors to {@link ConfigFile#read}.
+	 * Rejects a YAML text in which a document has two values for a property. Leaves
+	 * syntax errors to {@link ConfigFile#read}.
 	 * @param text the content of the file
-	 * @param format the format, or {@code null} to detect it from the content
 	 * @throws InvalidRequestException with both lines in its message
 	 */
-	public static void reject(String text, @Nullable FileFormat format) {
-		FileFormat actualFormat = (format != null) ? format : FileFormat.detect(text);
-		if (actualFormat != FileFormat.YAML) {
-			return;
-		}
+	public static void reject(String text) {
 		LoaderOptions options = new LoaderOptions();
 		options.setMaxAliasesForCollections(FileFormat.MAX_NODES);
 		try {

@@ -25,7 +25,7 @@ class ConfigFileFuzzTests {
 		String text = new String(data, StandardCharsets.UTF_8);
 		try {
 			PropertiesMistakes.find(text);
-			YamlDuplicates.reject(text, null);
+			YamlDuplicates.reject(text);
 			ConfigFile.read(text, null)
 				.profiles()
 				.values()

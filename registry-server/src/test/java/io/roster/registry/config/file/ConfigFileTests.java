@@ -95,7 +95,7 @@ class ConfigFileTests {
 			""")
 	void aDuplicateInYamlIsFoundWithBothLines(String text, String message) {
 		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n"), null))
+			.isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n")))
 			.withMessageStartingWith(message);
 	}
 
@@ -103,7 +103,7 @@ class ConfigFileTests {
 	@ValueSource(strings = { "a: 1~---~a: 2", "a.b: 1~a: {b: 1}", "a: &d {x: 1}~b:~  <<: *d~  x: 2", "a: &a [*a]",
 			"m: {max-wait: 1, maxWait: 2}", "a: [{b: 1}, {b: 2}]", "a: |~  b: 1~  b: 2", "a: b: c" })
 	void overridesAndOtherSpellingsAreNoDuplicates(String text) {
-		assertThatNoException().isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n"), null));
+		assertThatNoException().isThrownBy(() -> YamlDuplicates.reject(text.replace("~", "\n")));
 	}
 
 	@ParameterizedTest
