@@ -11,4 +11,5 @@
     <appender-ref ref="console"/>
   </root>
   <logger name="io.roster.locks.replica.FloorKeeper" level="ERROR"/>
+  <logger name="io.roster.locks.replica.FloorClock" level="ERROR"/>
 </configuration>

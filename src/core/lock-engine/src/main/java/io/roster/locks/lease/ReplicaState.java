@@ -408,9 +408,9 @@ public final class ReplicaState {
 	 * Stops counting released nodes while their deletes are still in flight, reports them
 	 * as changed, and wakes the next holders.
 	 * <p>
-	 * A queue with both mutex and read-write nodes is skipped and waits for the deletes,
-	 * because a replica up to 0.1.0-preview.3 that still sees such a node in front might
-	 * move the next holder to the end.
+	 * A queue with both mutex and read-write nodes is skipped and waits for the deletes.
+	 * This is a precaution that costs little: such a queue is rare, and its first node
+	 * can decide the kind of the lock.
 	 * @param nodes the nodes that their clients have released
 	 */
 	public void handOver(Collection<QueueNode> nodes) {

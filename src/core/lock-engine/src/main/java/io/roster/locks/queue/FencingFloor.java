@@ -39,8 +39,8 @@ public record FencingFloor(int epoch, long base) {
 	private static final String BASE_PREFIX = " fencing-base-";
 
 	/**
-	 * The name of the znode whose children store the epochs. Older replicas interpret it
-	 * as a base.
+	 * The name of the znode whose children store the epochs. It reads as the base 0, so
+	 * it does not change the floor.
 	 */
 	public static final String EPOCHS = BASE_PREFIX + "0";
 
@@ -104,9 +104,9 @@ public record FencingFloor(int epoch, long base) {
 	 * The base is chosen so that the base plus the election count equals the seconds
 	 * since 2026, plus a margin. That sum then grows by one per election, and so more
 	 * slowly than the clock. The margin of {@link #ELECTIONS_PER_EPOCH} covers the bases
-	 * of 0.1.0-preview.2, which are the seconds without the election count subtracted.
-	 * Regardless of the clock, the new base exceeds both known bases, and the sum exceeds
-	 * that of the earlier floor.
+	 * in data of 0.1.0-preview.2, which are the seconds without the election count
+	 * subtracted. Regardless of the clock, the new base exceeds both known bases, and the
+	 * sum exceeds that of the earlier floor.
 	 * @param now the wall-clock time
 	 * @param zxid a transaction of this ensemble, preferably the latest
 	 * @param before the highest known earlier floor, which protects against a wrong clock

@@ -111,7 +111,8 @@ public record FencingTokenCalculator(FencingFloor floor, FloorHistory history, M
 	 * the czxid plus a floor. That floor need not be stored any more, and has no upper
 	 * bound. But it must not be below the floor at the node's creation, which excludes
 	 * the tokens of older nodes whose czxid has the same lower half. A floor of whole
-	 * epochs, as 0.1.0-preview used, is always accepted.
+	 * epochs is always accepted, because a lease in data of 0.1.0-preview has a token
+	 * with the configured epoch and no base.
 	 * @param token the token to check
 	 * @param czxid the transaction that created the node
 	 */
@@ -120,7 +121,6 @@ public record FencingTokenCalculator(FencingFloor floor, FloorHistory history, M
 			return false;
 		}
 		long height = (token - czxid) / STEP;
-		// 0.1.0-preview adds its epoch, and no base.
 		return height % FencingFloor.ELECTIONS_PER_EPOCH == 0 || height >= this.history.lowerBoundAt(czxid).height();
 	}
 

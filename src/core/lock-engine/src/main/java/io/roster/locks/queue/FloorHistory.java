@@ -95,9 +95,9 @@ public final class FloorHistory {
 	/**
 	 * Returns the bases that can be deleted: those below the base that had
 	 * {@linkplain #lowerBoundAt certainly been reached} when the oldest lease was
-	 * created, and the lowest ones in excess of {@link #MAX_BASES}. The others must stay,
-	 * because the releases up to 0.1.0-preview.4 renew a lease only if they have seen the
-	 * base of its token.
+	 * created, and the lowest ones in excess of {@link #MAX_BASES}. The others stay, so
+	 * that a replica can infer the token of a holder whose grant it has not seen, and can
+	 * reject a token that is below the floor at the creation of its node.
 	 * @param oldestLease the czxid of the oldest lease, or {@link Long#MAX_VALUE} if
 	 * there is none
 	 * @return the names of the znodes, lowest base first, which is the order in which

@@ -33,9 +33,8 @@ import tools.jackson.databind.json.JsonMapper;
  * single lock. This value never changes either
  * @param ending {@code true} if the client has scheduled the end of the lease, otherwise
  * {@code null}. The TTL then counts from that write, and the lease cannot be renewed
- * @param principalType the type of the principal's credentials, or {@code null} if a
- * replica of 0.1.0-preview.2 or older wrote the znode. In that case, only the principal's
- * name is compared
+ * @param principalType the type of the principal's credentials, or {@code null} in data
+ * of 0.1.0-preview.2 or older. In that case, only the principal's name is compared
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LeaseData(@Nullable String owner, Mode mode, long ttlMs, Map<String, String> metadata,

@@ -28,12 +28,6 @@ import org.slf4j.LoggerFactory;
  * every rollback breaks all connections, so a replica raises the floor after each new
  * connection. ZooKeeper preserves the order of a session's requests, and each grant waits
  * for a reply, so the raise precedes the first grant.
- * <p>
- * This precaution is not taken if locks have been used without a floor. Replicas of
- * 0.1.0-preview may then be running, or may come back. They ignore the floor, and would
- * grant lower tokens than this replica. The operator stores the first floor with
- * {@code roster raise-tokens}. A detected loss of data and a new {@code fencing-epoch}
- * always raise the floor.
  */
 final class FloorKeeper {
 
@@ -78,8 +72,6 @@ final class FloorKeeper {
 	 */
 	private boolean isRefused;
 
-	private boolean hasWarnedOfNoFloor;
-
 	private SerialExecutor.@Nullable Timer retry;
 
 	FloorKeeper(Replica replica, int epoch, Clock clock) {
@@ -99,9 +91,8 @@ final class FloorKeeper {
 
 	/**
 	 * Records the revision of an event, and adds a created or written floor znode to the
-	 * history, or removes a deleted one. A resync reloads the history, and may start a
-	 * raise: see {@link #onResync}. Must be called before the event is applied to the
-	 * queues.
+	 * history, or removes a deleted one. A resync reloads the history, and starts a
+	 * raise. Must be called before the event is applied to the queues.
 	 * @return the event to pass on to the queues, without any znodes of the floor. The
 	 * event of a single floor znode is replaced by one that only carries the revision
 	 */
@@ -152,23 +143,15 @@ final class FloorKeeper {
 			}
 		}
 		setHistory(history);
-		FencingFloor stored = history.highest();
-		if (event.isRebuilt() || !stored.equals(this.tokens.floor())) {
+		if (event.isRebuilt() || !history.highest().equals(this.tokens.floor())) {
 			this.isLossKnown = true;
 		}
-		if (this.isLossKnown || stored.base() > 0 || event.isUnused()) {
-			long zxidOfPendingRaise = this.isRaisePending ? this.zxidBeforeReconnect : 0;
-			this.zxidBeforeReconnect = Math.max(this.zxid, zxidOfPendingRaise);
-			this.isRaisePending = true;
-		}
-		else if (!this.isRaisePending && !this.hasWarnedOfNoFloor) {
-			this.hasWarnedOfNoFloor = true;
-			log.warn("The fencing tokens are not protected against a rollback of ZooKeeper's disks. "
-					+ "Run 'roster raise-tokens' once, when no lock-service of 0.1.0-preview will run again");
-		}
+		long zxidOfPendingRaise = this.isRaisePending ? this.zxidBeforeReconnect : 0;
+		this.zxidBeforeReconnect = Math.max(this.zxid, zxidOfPendingRaise);
+		this.isRaisePending = true;
 		this.zxid = event.revision();
 		raiseIfPending();
-		return new StoreEvent.Resynced(event.revision(), locks, event.isRebuilt(), event.isUnused());
+		return new StoreEvent.Resynced(event.revision(), locks, event.isRebuilt());
 	}
 
 	/**

@@ -31,8 +31,7 @@ record MirrorEventTranslator(Mirror mirror) {
 			return translate(snapshot.revision(), changed.change());
 		}
 		if (event instanceof MirrorEvent.Synced synced) {
-			return new StoreEvent.Resynced(snapshot.revision(), collectZnodes(snapshot), synced.rebuilt(),
-					isUnused(snapshot));
+			return new StoreEvent.Resynced(snapshot.revision(), collectZnodes(snapshot), synced.rebuilt());
 		}
 		return new StoreEvent.Disconnected(snapshot.revision(), this.mirror.age());
 	}
@@ -64,15 +63,6 @@ record MirrorEventTranslator(Mirror mirror) {
 			}
 		}
 		return znodes;
-	}
-
-	private boolean isUnused(Snapshot snapshot) {
-		Node root = snapshot.node(this.mirror.root()).orElse(null);
-		if (root == null) {
-			return true;
-		}
-		Stat stat = root.stat();
-		return stat != null && stat.getCversion() == 0 && snapshot.children(root.path()).isEmpty();
 	}
 
 	private static StoreEvent.Znode toLockZnode(Node lock, Collection<Node> nodes) {

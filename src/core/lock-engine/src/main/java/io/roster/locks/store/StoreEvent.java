@@ -51,9 +51,8 @@ public sealed interface StoreEvent {
 	 * @param revision the newest transaction
 	 * @param znodes all lock znodes, followed by all queue nodes
 	 * @param isRebuilt whether the ensemble has lost its data, or was restored
-	 * @param isUnused whether no znode was ever created below the root
 	 */
-	record Resynced(long revision, List<Znode> znodes, boolean isRebuilt, boolean isUnused) implements StoreEvent {
+	record Resynced(long revision, List<Znode> znodes, boolean isRebuilt) implements StoreEvent {
 	}
 
 	/**

@@ -159,7 +159,7 @@ abstract class AbstractOneLeaseTests {
 				queue.line().values().forEach((node) -> znodes.add(znode(node)));
 			}
 		}
-		this.eventHandler.handle(new StoreEvent.Resynced(this.zxid, znodes, isRebuilt, false));
+		this.eventHandler.handle(new StoreEvent.Resynced(this.zxid, znodes, isRebuilt));
 	}
 
 	/** Somebody else writes to a node. */

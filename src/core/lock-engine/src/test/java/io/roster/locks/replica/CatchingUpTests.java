@@ -48,9 +48,7 @@ class CatchingUpTests {
 	@BeforeEach
 	void start() {
 		this.ensemble.hide("hidden-");
-		// The replicas create no floor where locks were used without one.
-		this.stranger.ensure("/locks/old", ZnodeGrant.SHARED).join();
-		this.stranger.delete("/locks/old").join();
+		MemoryReplica.storeHighestFloor(this.stranger);
 		this.stranger.ensure(QUEUE, new LockConfig(LockKind.READ_WRITE, 1).bytes(), ZnodeGrant.SHARED).join();
 		// This queue keeps the read going after it has found the other one empty.
 		this.stranger.ensure("/locks/other/lock-0000000000", ZnodeGrant.SHARED).join();

@@ -2,6 +2,7 @@ package io.roster.locks.replica;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 /** Most raises of the floor are needless, and must do no harm. */
 @SuppressWarnings("NullAway.Init")
@@ -242,19 +244,59 @@ class FloorKeeperTests {
 		assertThat(floor().base()).isOne();
 	}
 
-	/** A replica of 0.1.0-preview ignores the floor, and may still be running. */
 	@Test
-	void locksThatWereUsedWithoutAFloorWaitForTheOperatorsFirstRaise() throws Exception {
+	void locksThatWereUsedWithoutAFloorGetOne() throws Exception {
 		this.raw.create().creatingParentsIfNeeded().forPath(this.root + "/idle");
 		this.raw.delete().forPath(this.root + "/idle");
-		Lease held = start().held("lock", this.holder);
-		String node = this.root + "/lock/" + this.raw.getChildren().forPath(this.root + "/lock").get(0);
-		assertThat(token(held)).isEqualTo(this.raw.checkExists().forPath(node).getCzxid());
+		long token = token(start().held("lock", this.holder));
+		assertThat(floor().date()).isCloseTo(Instant.now(), within(1, ChronoUnit.HOURS));
+		assertThat(token).isGreaterThan(floor().base() << 32);
+	}
 
-		FencingFloor first = FencingFloor.NONE.raised(Instant.now(), 0, FencingFloor.NONE, 0);
-		this.raw.create().forPath(first.paths(this.root).get(0));
-		start().held("other", UUID.randomUUID());
-		assertThat(floor().base()).isGreaterThan(first.base());
+	/**
+	 * Data of 0.1.0-preview has no floor: a token is the czxid plus the configured epoch.
+	 */
+	@ParameterizedTest
+	@CsvSource({ "0, 0", "3, 3", "3, 0", "30000, 30000" })
+	void aLeaseInDataWithoutAFloorKeepsItsTokenAndTheNextTokenIsGreater(int epochOfLease, int epoch) throws Exception {
+		UUID waiter = UUID.randomUUID();
+		long token = ((long) epochOfLease << 48) + storeQueueWithoutFloor(waiter);
+		TestReplica first = startWithEpoch(epoch);
+		assertThat(floor().base()).isPositive();
+		if (epoch == epochOfLease) {
+			assertThat(token(Results.renewed(first.renew("lock", this.holder, null)))).isEqualTo(token);
+		}
+		TestReplica second = startWithEpoch(epoch);
+		for (TestReplica replica : List.of(first, second)) {
+			assertThat(token(Results.renewed(replica.renew("lock", this.holder, Long.toString(token)))))
+				.isEqualTo(token);
+		}
+		long reported = token(Results.renewed(second.renew("lock", this.holder, null)));
+		assertThat(reported).isGreaterThanOrEqualTo(token);
+
+		first.release("lock", this.holder);
+		long next = token(first.held("lock", waiter));
+		assertThat(next).isGreaterThan(reported);
+		first.release("lock", waiter);
+		// The epoch is stored now, so a replica without the property follows it.
+		assertThat(token(start().held("lock", UUID.randomUUID()))).isGreaterThan(next);
+	}
+
+	/** Returns the czxid of the holder's node. */
+	private long storeQueueWithoutFloor(UUID waiter) throws Exception {
+		try (TestReplica writer = TestReplica.start(ensemble, TestReplica.below(this.root))) {
+			writer.held("lock", this.holder);
+			writer.waiting("lock", waiter);
+		}
+		this.raw.delete().forPath(floor().paths(this.root).get(0));
+		assertThat(floor()).isEqualTo(FencingFloor.NONE);
+		String node = this.raw.getChildren()
+			.forPath(this.root + "/lock")
+			.stream()
+			.filter((name) -> name.contains(this.holder.toString()))
+			.findFirst()
+			.orElseThrow();
+		return this.raw.checkExists().forPath(this.root + "/lock/" + node).getCzxid();
 	}
 
 	@Test
@@ -282,8 +324,18 @@ class FloorKeeperTests {
 		return start(Duration.between(Instant.now(), Instant.parse(year + "-06-01T00:00:00Z")));
 	}
 
+	private TestReplica startWithEpoch(int epoch) throws Exception {
+		LockOptions usual = TestReplica.below(this.root);
+		return start(new LockOptions(this.root, epoch, usual.answerWithin(), usual.limits(), usual.handToHand(),
+				usual.writesTogether()), Duration.ZERO);
+	}
+
 	private TestReplica start(Duration later) throws Exception {
-		TestReplica replica = TestReplica.startLater(ensemble, TestReplica.below(this.root), later);
+		return start(TestReplica.below(this.root), later);
+	}
+
+	private TestReplica start(LockOptions options, Duration later) throws Exception {
+		TestReplica replica = TestReplica.startLater(ensemble, options, later);
 		this.replicas.add(replica);
 		return replica;
 	}

@@ -31,7 +31,7 @@ class LeaseSimulationTests {
 	private static final long FIRST_WITH_A_FAULT = 3_000;
 
 	/** The rarest fault shows in one of some 5,000 histories, and soon after this one. */
-	private static final long FIRST_WITH_HAND_OVER_AT_EXPIRY = 200;
+	private static final long FIRST_WITH_HAND_OVER_AT_EXPIRY = 9_000;
 
 	@Test
 	void mutualExclusionHoldsDespiteLagsAndCrashes() {

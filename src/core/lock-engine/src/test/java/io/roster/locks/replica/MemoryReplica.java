@@ -7,8 +7,11 @@ import java.util.function.LongSupplier;
 
 import io.roster.coordination.MemoryConnection;
 import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Journal;
+import io.roster.coordination.znode.Znodes;
 import io.roster.locks.audit.AuditRecords;
+import io.roster.locks.queue.FencingFloor;
 import io.roster.locks.store.LockStore;
 
 /** Replicas on an ensemble in memory, without timers. */
@@ -18,6 +21,15 @@ final class MemoryReplica {
 	private static final Clock DATE = Clock.fixed(Instant.parse("2026-06-01T00:00:00Z"), ZoneOffset.UTC);
 
 	private MemoryReplica() {
+	}
+
+	/**
+	 * Stores a floor that cannot rise, because higher tokens would not fit into 63 bits.
+	 * A new connection then neither changes the tokens nor delays a grant.
+	 */
+	static void storeHighestFloor(Znodes znodes) {
+		FencingFloor highest = new FencingFloor(0, (1L << 31) - (1L << 16));
+		znodes.ensure(highest.paths(LockOptions.defaults().root()).get(0), ZnodeGrant.SHARED).join();
 	}
 
 	static Replica over(MemoryConnection connection, LongSupplier ticker, LeaseDriver.Protocol protocol) {

@@ -88,7 +88,7 @@ class PartsTests {
 	void raisedFloorExceedsTokensOfEarlierTimesAndOfTheKnownFloor() {
 		Instant now = Instant.parse("2026-01-01T01:00:00Z");
 		long manyElections = 60_000L << 32;
-		// As 0.1.0-preview.2 has written it a second ago, in an ensemble that is lost.
+		// A token from a second ago, in lost data of 0.1.0-preview.2.
 		long lost = (3_599L << 32) + manyElections;
 		assertThat(first(FencingFloor.NONE.raised(now, 1, FencingFloor.NONE, 0), 1)).isGreaterThan(lost);
 

@@ -129,8 +129,8 @@ final class Simulation {
 	 */
 	private final boolean isUndeclared;
 
-	/** Every third history without a fault has a floor, which often rises. */
-	private final boolean hasFloor;
+	/** In every third history without a fault, the floor can rise, and often does. */
+	private final boolean hasRisingFloor;
 
 	/**
 	 * In every sixth history without a fault, connections often break, and clients share
@@ -163,7 +163,7 @@ final class Simulation {
 		this.isBusy = seed / 2 % 2 != 0;
 		this.hasOldTokens = seed % 5 == 0;
 		this.isUndeclared = seed % 7 == 0;
-		this.hasFloor = fault == Fault.NONE && seed % 3 == 0;
+		this.hasRisingFloor = fault == Fault.NONE && seed % 3 == 0;
 		this.isFlapping = fault == Fault.NONE && !this.isBusy && seed % 3 == 1;
 		this.start = this.random.nextLong();
 		this.now = this.start;
@@ -185,11 +185,8 @@ final class Simulation {
 	}
 
 	private int play() {
-		// The replicas create no floor where locks were used without one.
-		this.znodes.ensure("/locks/old", ZnodeGrant.SHARED).join();
-		this.znodes.delete("/locks/old").join();
-		if (this.hasFloor) {
-			raiseFloor();
+		if (!this.hasRisingFloor) {
+			MemoryReplica.storeHighestFloor(this.znodes);
 		}
 		if (!this.isUndeclared) {
 			declareShared();
@@ -269,7 +266,7 @@ final class Simulation {
 		if (this.isFlapping) {
 			flap();
 		}
-		if (this.hasFloor && this.random.nextInt(RAISES) == 0) {
+		if (this.hasRisingFloor && this.random.nextInt(RAISES) == 0) {
 			raiseFloor();
 		}
 	}
@@ -376,7 +373,7 @@ final class Simulation {
 		/** Hands over at any time if no floor can rise, which provokes more races. */
 		@Override
 		public boolean knowsFloor(long nanosSinceWrite) {
-			return !Simulation.this.hasFloor || LeaseDriver.Protocol.super.knowsFloor(nanosSinceWrite);
+			return !Simulation.this.hasRisingFloor || LeaseDriver.Protocol.super.knowsFloor(nanosSinceWrite);
 		}
 
 		/** Chooses the next step, and checks it if it is a refusal. */
