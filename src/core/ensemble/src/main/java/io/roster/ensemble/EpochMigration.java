@@ -89,7 +89,7 @@ final class EpochMigration {
 	}
 
 	/**
-	 * The releases 0.1.0-preview.2 and 0.1.0-preview.3 added the hours of downtime to the
+	 * Data of 0.1.0-preview.2 and 0.1.0-preview.3 has the hours of downtime added to the
 	 * accepted epoch, which makes the member reject its leader. If the current epoch is
 	 * above the recorded one, another program has used the data since, and the files are
 	 * correct.

@@ -219,8 +219,8 @@ final class MemberGate implements AutoCloseable {
 	void updateGreeting(Optional<InQuorum> quorum) {
 		if (quorum.isEmpty()) {
 			// A member that copies a snapshot also greets its leader, which logs errors.
-			// If it were silent, a restarted leader would take it for an earlier release,
-			// and would not compare their data.
+			// If it were silent, a restarted leader could not compare their data, and
+			// would wait.
 			announce(Activity.RUNS, null);
 			return;
 		}

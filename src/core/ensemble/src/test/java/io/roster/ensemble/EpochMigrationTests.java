@@ -64,7 +64,7 @@ class EpochMigrationTests {
 	}
 
 	@Test
-	void membersRejoinAfterAnEarlierReleaseHasRaisedTheirEpoch() throws Exception {
+	void membersRejoinWithDataWhoseEpochWasRaised() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(3, this.folder, LocalEnsemble.FAST)) {
 			int leader = PatientSurvey.leaderId(ensemble);
 			for (int id : List.of(leader % 3 + 1, ensemble.addObserver())) {

@@ -83,7 +83,7 @@ final class Machines implements AutoCloseable {
 					.with("quorumListenOnAllIPs", "true"));
 	}
 
-	/** Starts a member that sends no greetings, like one of an earlier release. */
+	/** Starts a member that runs ZooKeeper, but sends no greetings. */
 	void startUnsupervised(int id) {
 		EmbeddedMember member = new EmbeddedMember(config(id));
 		member.start();

@@ -4,6 +4,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 import io.roster.ensemble.MemberStartException.Reason;
+import io.roster.ensemble.admission.Content;
+import io.roster.ensemble.admission.Greeter;
+import io.roster.ensemble.admission.Greeting;
+import io.roster.ensemble.admission.Greeting.Activity;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
@@ -62,13 +66,25 @@ class MemberSupervisorTests {
 		this.machines.startWithListOfOne();
 		this.machines.write(1, Machines.ROOT, "/value");
 		this.machines.start(2, 3);
-		// They take the single machine for a leader of an earlier release.
-		awaitStartOfZooKeeper(2);
-		awaitStartOfZooKeeper(3);
+		this.machines.awaitAnswer(2, "the same list of members");
+		this.machines.awaitAnswer(3, "the same list of members");
 		this.machines.stop(1);
 		this.machines.start(1);
 		this.machines.awaitServing(1, 2, 3);
 		this.machines.awaitZnode(3, "/value");
+	}
+
+	@Tag("slow")
+	@Test
+	void membersThatHaveRunWithoutAVoteCanFormANewEnsemble() {
+		try (Greeter leader = new Greeter(1, this.machines.config(1).servers(), System::nanoTime)) {
+			leader.announce(new Greeting(1, Activity.LEADS, Content.ENSEMBLE, 7), 1);
+			this.machines.start(2, 3);
+			awaitStartOfZooKeeper(2);
+			awaitStartOfZooKeeper(3);
+		}
+		this.machines.start(1);
+		this.machines.awaitServing(1, 2, 3);
 	}
 
 	private void awaitStartOfZooKeeper(int id) {
@@ -237,13 +253,17 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
-	void membersJoinThoseOfAnEarlierRelease() throws Exception {
+	void membersWaitUntilARunningMemberDescribesItsData() throws Exception {
 		this.machines.install("/value").stop(1, 2, 3);
 		this.machines.loseData(3);
 		this.machines.startUnsupervised(1);
-		this.machines.start(3);
-		this.machines.awaitAnswer(3, "has no data, but the ensemble has data on member 1");
-		this.machines.start(2);
+		this.machines.start(2, 3);
+		for (int id = 2; id <= 3; id++) {
+			this.machines.awaitAnswer(id, "but no description of the data arrives");
+			assertThat(this.machines.srvr(id)).contains("ZooKeeper runs on member 1");
+		}
+		this.machines.stop(1);
+		this.machines.start(1);
 		this.machines.awaitZnode(2, "/value");
 		this.machines.awaitZnode(3, "/value");
 		assertThat(this.machines.data(3).resolve("snapshot.0")).as("the empty database of a voter").doesNotExist();

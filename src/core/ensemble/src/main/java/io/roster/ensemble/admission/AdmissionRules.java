@@ -21,6 +21,9 @@ import io.roster.ensemble.status.ServerEntry;
  * contributes the data of a single-machine installation. In the second case, only as many
  * new members vote as the first member needs for a majority, so that they cannot form a
  * majority without it.</li>
+ * <li>A member that runs ZooKeeper, but whose greetings do not arrive, may have any data.
+ * The rules above cannot be checked then, so no waiting member gets a vote from
+ * them.</li>
  * </ul>
  */
 public final class AdmissionRules {
@@ -96,7 +99,10 @@ public final class AdmissionRules {
 		if (peers.haveLeader()) {
 			return new Admission.WithoutVote();
 		}
-		List<Integer> withData = peers.idsWithEnsembleData();
+		if (!peers.withoutGreeting().isEmpty()) {
+			return waitForGreetings(peers);
+		}
+		List<Integer> withData = peers.idsWithContent(Content.ENSEMBLE);
 		if (!withData.isEmpty()) {
 			return waitFor(("This member has no data, but the ensemble has data on %s. It joins when the other members "
 					+ "have a leader. Start all other members. " + MAJORITY_LOST)
@@ -122,10 +128,13 @@ public final class AdmissionRules {
 	}
 
 	private Admission decideWithSingleMachineData(Peers peers) {
-		List<Integer> established = peers.idsWithEnsembleData();
+		List<Integer> established = peers.idsWithContent(Content.ENSEMBLE);
 		if (!established.isEmpty()) {
 			return refuse("This member has the data of a single machine, but an ensemble already exists on %s."
 				.formatted(formatMembers(established)));
+		}
+		if (!peers.withoutGreeting().isEmpty()) {
+			return waitForGreetings(peers);
 		}
 		if (1 + peers.idsWithContent(Content.NEW).size() >= this.majority) {
 			return new Admission.WithVote();
@@ -136,6 +145,9 @@ public final class AdmissionRules {
 	}
 
 	private Admission decideWithEnsembleData(long installation, Peers peers) {
+		if (!peers.withoutGreeting().isEmpty()) {
+			return waitForGreetings(peers);
+		}
 		List<Integer> matching = new ArrayList<>(peers.idsWithContent(Content.NEW));
 		List<Integer> foreign = peers.idsOfOtherInstallations(installation);
 		if (hasVote()) {
@@ -145,11 +157,6 @@ public final class AdmissionRules {
 			if (greeting.content() == Content.ENSEMBLE && greeting.installation() == installation) {
 				matching.add(greeting.memberId());
 			}
-		}
-		if (foreign.isEmpty()) {
-			// Earlier releases do not report their data. Count them as matching, so that
-			// a rolling upgrade can proceed.
-			matching.addAll(peers.earlierReleases());
 		}
 		if (matching.size() >= this.majority) {
 			return decideWithMajority(foreign, peers);
@@ -202,6 +209,14 @@ public final class AdmissionRules {
 			reason.append(' ').append(adviseToStart(silent));
 		}
 		return reason.toString();
+	}
+
+	private Admission waitForGreetings(Peers peers) {
+		return new Admission.Wait(("ZooKeeper runs on %s, but no description of the data arrives from there. "
+				+ "It could be data of another installation. Check that all machines run with the same list of "
+				+ "members, and that the firewalls let them reach the quorum port of this member (2888 by default). "
+				+ "This member then starts by itself.")
+			.formatted(formatMembers(peers.withoutGreeting())), true);
 	}
 
 	private static Admission waitFor(String reason) {

@@ -46,7 +46,7 @@ public final class DataFolder {
 
 	/**
 	 * Returns the file that lists the members with which the data last ran.
-	 * @return the file, which earlier releases did not write
+	 * @return the file, which need not exist
 	 */
 	public Path membersFile() {
 		return this.folder.resolve("roster-members");
@@ -63,7 +63,7 @@ public final class DataFolder {
 
 	/**
 	 * Returns whether the data last ran in an ensemble of several members, according to
-	 * the members file. Earlier releases wrote no such file, so without one this is
+	 * the members file. Data of 0.1.0-preview.4 or older has no such file. Then this is
 	 * assumed if the data has been through an election and several members are
 	 * configured.
 	 * @return {@code true} if the data last ran with other members

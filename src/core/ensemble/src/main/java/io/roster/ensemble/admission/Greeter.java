@@ -127,25 +127,23 @@ public final class Greeter implements AutoCloseable {
 	 */
 	public Peers peers() {
 		List<Greeting> greetings = new ArrayList<>();
-		List<Integer> earlierReleases = new ArrayList<>();
+		List<Integer> withoutGreeting = new ArrayList<>();
 		List<Integer> undetermined = new ArrayList<>();
-		boolean earlierReleaseLeads = false;
 		for (PeerContact contact : this.contacts) {
 			if (!contact.server().observer()) {
 				Optional<Greeting> greeting = contact.currentGreeting();
 				if (greeting.isPresent()) {
 					greetings.add(greeting.get());
 				}
-				else if (contact.runsEarlierRelease()) {
-					earlierReleases.add(contact.server().id());
-					earlierReleaseLeads |= contact.appearsToLead();
+				else if (contact.runsWithoutGreeting()) {
+					withoutGreeting.add(contact.server().id());
 				}
 				else if (!contact.isDown()) {
 					undetermined.add(contact.server().id());
 				}
 			}
 		}
-		return new Peers(greetings, earlierReleases, earlierReleaseLeads, undetermined);
+		return new Peers(greetings, withoutGreeting, undetermined);
 	}
 
 	/**
@@ -176,8 +174,8 @@ public final class Greeter implements AutoCloseable {
 	}
 
 	/**
-	 * The probe detects an earlier release, which runs ZooKeeper without sending
-	 * greetings.
+	 * The probe distinguishes a stopped member from a running member whose greetings do
+	 * not arrive.
 	 */
 	private void contactPeer(PeerContact contact) {
 		Announcement current = this.announcement;

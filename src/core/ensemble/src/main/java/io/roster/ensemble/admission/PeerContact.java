@@ -69,8 +69,6 @@ final class PeerContact {
 
 	private long nextGreetingAt;
 
-	private volatile boolean appearsToLead;
-
 	private volatile @Nullable Long blockedAt;
 
 	PeerContact(ServerEntry server, LongSupplier ticker) {
@@ -85,14 +83,13 @@ final class PeerContact {
 	}
 
 	/**
-	 * Discards the peer's greeting, the probe count and the presumption that it leads,
-	 * but keeps the delays before the next greeting and probe. Called when the local
-	 * member begins to wait for admission.
+	 * Discards the peer's greeting and the results of the probes, but keeps the delays
+	 * before the next greeting and probe. Called when the local member begins to wait for
+	 * admission.
 	 */
 	synchronized void reset() {
 		this.greeting = null;
 		this.isDown = false;
-		this.appearsToLead = false;
 		this.probesAnswered = 0;
 	}
 
@@ -118,10 +115,10 @@ final class PeerContact {
 	}
 
 	/**
-	 * Returns whether the peer appears to run an earlier release: two consecutive probes
-	 * have found ZooKeeper running, but no greeting has arrived.
+	 * Returns whether two consecutive probes have found ZooKeeper running on the peer,
+	 * but no greeting has arrived.
 	 */
-	synchronized boolean runsEarlierRelease() {
+	synchronized boolean runsWithoutGreeting() {
 		return this.probesAnswered >= 2;
 	}
 
@@ -131,14 +128,6 @@ final class PeerContact {
 	 */
 	synchronized boolean isDown() {
 		return this.isDown;
-	}
-
-	/**
-	 * Returns whether the peer appears to be the leader: its quorum port accepted the
-	 * last connection, but did not reply to the greeting.
-	 */
-	boolean appearsToLead() {
-		return this.appearsToLead;
 	}
 
 	/**
@@ -154,15 +143,14 @@ final class PeerContact {
 	/**
 	 * Sends a greeting to the peer's quorum port and records the reply. Only a peer that
 	 * waits for admission replies. A peer that accepts the connection without replying is
-	 * presumed to lead, and further calls do nothing for {@link #PAUSE_AFTER_LEADER}. A
-	 * failure to connect only clears that presumption. I/O errors are not thrown.
+	 * presumed to lead, and further calls do nothing for {@link #PAUSE_AFTER_LEADER}. I/O
+	 * errors are not thrown.
 	 */
 	void greet(Greeting ownGreeting) {
 		if (this.ticker.getAsLong() - this.nextGreetingAt < 0) {
 			return;
 		}
 		try (Socket socket = new Socket()) {
-			this.appearsToLead = false;
 			connectToQuorumPort(socket);
 			exchange(ownGreeting, socket);
 		}
@@ -196,7 +184,6 @@ final class PeerContact {
 		}
 		finally {
 			if (answer.isEmpty()) {
-				this.appearsToLead = true;
 				this.nextGreetingAt = this.ticker.getAsLong() + PAUSE_AFTER_LEADER.toNanos();
 			}
 		}

@@ -1,18 +1,16 @@
 package io.roster.ensemble.admission;
 
-import java.util.ArrayList;
 import java.util.List;
 
 /**
  * The state of the other members with a vote, as a waiting member knows it.
  *
  * @param greetings the current greetings
- * @param earlierReleases the ids of the members that run ZooKeeper, but send no greetings
- * @param earlierReleaseLeads whether one of these members is a leader
+ * @param withoutGreeting the ids of the members that run ZooKeeper, but whose greetings
+ * do not arrive
  * @param undetermined the ids of the remaining members that may be running ZooKeeper
  */
-public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boolean earlierReleaseLeads,
-		List<Integer> undetermined) {
+public record Peers(List<Greeting> greetings, List<Integer> withoutGreeting, List<Integer> undetermined) {
 
 	/** Returns the ids of the members that have reported the given kind of data. */
 	List<Integer> idsWithContent(Content content) {
@@ -20,16 +18,6 @@ public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boo
 			.filter((greeting) -> greeting.content() == content)
 			.map(Greeting::memberId)
 			.toList();
-	}
-
-	/**
-	 * Returns the ids of the members that report ensemble data, and of those that run an
-	 * earlier release and so may have such data.
-	 */
-	List<Integer> idsWithEnsembleData() {
-		List<Integer> established = new ArrayList<>(idsWithContent(Content.ENSEMBLE));
-		established.addAll(this.earlierReleases);
-		return established;
 	}
 
 	/** Returns the ids of the members with ensemble data of another installation. */
@@ -46,13 +34,9 @@ public record Peers(List<Greeting> greetings, List<Integer> earlierReleases, boo
 			.anyMatch((greeting) -> greeting.memberId() == memberId && greeting.activity() != Greeting.Activity.WAITS);
 	}
 
-	/**
-	 * Returns whether a greeting reports a leader, or a member with an earlier release
-	 * appears to lead.
-	 */
+	/** Returns whether a greeting reports a leader. */
 	boolean haveLeader() {
-		return this.earlierReleaseLeads
-				|| this.greetings.stream().anyMatch((greeting) -> greeting.activity() == Greeting.Activity.LEADS);
+		return this.greetings.stream().anyMatch((greeting) -> greeting.activity() == Greeting.Activity.LEADS);
 	}
 
 }

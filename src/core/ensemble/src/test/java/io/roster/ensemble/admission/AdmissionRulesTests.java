@@ -16,55 +16,60 @@ class AdmissionRulesTests {
 
 	/**
 	 * Each word is a member, and the deciding member is in brackets. A and B have the
-	 * data of two installations. A star marks the leader, "old" an earlier release, and
-	 * "-" a member that does not answer. A member in parentheses waits, and "?" has not
-	 * been probed yet.
+	 * data of two installations. A star marks the leader, "mute" a member that runs
+	 * without greetings, and "-" a member that does not answer. A member in parentheses
+	 * waits, and "?" has not been probed yet.
 	 */
 	@ParameterizedTest
-	@CsvSource(delimiter = '|', textBlock = """
-			[NONE] NONE NONE                | vote
-			[NONE] NEW NONE                 | vote
-			[NONE] NONE -                   | wait: Start member 3 (host3:2888)
-			[NEW] - -                       | vote
-			[NONE] A -                      | wait: the ensemble has data on member 2
-			[NONE] A NONE                   | wait: Only one member has its data
-			[NONE] A A                      | wait: when the other members have a leader
-			[NONE] A* A                     | copy
-			[NONE] old -                    | wait: the ensemble has data on member 2
-			[NONE] old* old                 | copy
-			SINGLE [NONE] A                 | wait: the ensemble has data on member 3
-			SINGLE [NONE] -                 | vote
-			SINGLE NONE [NONE]              | wait: Start these members first
-			SINGLE NEW [NONE] - -           | vote
-			SINGLE NEW NEW [NONE] -         | wait: Start these members first
-			[SINGLE] NONE NONE              | wait: Start member 2
-			[SINGLE] NEW -                  | vote
-			[SINGLE] NEW - - -              | wait: has no majority yet
-			[SINGLE] NEW A                  | refuse: an ensemble already exists on member 3
-			[SINGLE] old -                  | refuse: an ensemble already exists on member 2
-			[A] - -                         | wait: Start member 2 (host2:2888) and member 3 (host3:2888)
-			[A] A -                         | vote
-			[A] A (B)                       | vote
-			[A] A B                         | refuse: Stop Roster on member 3 (host3:2888)
-			[A] NEW B                       | refuse: Stop Roster on member 3
-			[A] A ?                         | wait: whether ZooKeeper runs on member 3
-			[A] NEW -                       | vote
-			[A] NONE -                      | wait: There is no data on member 2
-			[A] NONE NONE                   | wait: Only one member has its data
-			[A] B -                         | wait: data of another installation on member 2
-			SINGLE [A] -                    | wait: data of another installation on member 1
-			[A] B B                         | refuse: move /data/version-2 to a safe place
-			[A] B* -                        | refuse: another installation than member 2
-			[A] old -                       | vote
-			[A] old B                       | wait: data of another installation on member 3
-			[A] A B - -                     | wait: Start member 4
-			[A] A A (B) (B)                 | vote
-			[A] A A (B) B                   | refuse: Stop Roster on member 5
-			""")
+	@CsvSource(delimiter = '|',
+			textBlock = """
+					[NONE] NONE NONE                | vote
+					[NONE] NEW NONE                 | vote
+					[NONE] NONE -                   | wait: Start member 3 (host3:2888)
+					[NEW] - -                       | vote
+					[NONE] A -                      | wait: the ensemble has data on member 2
+					[NONE] A NONE                   | wait: Only one member has its data
+					[NONE] A A                      | wait: when the other members have a leader
+					[NONE] A* A                     | copy
+					[NONE] mute -                   | refuse: ZooKeeper runs on member 2 (host2:2888), but no description
+					[NONE] mute mute                | refuse: member 2 (host2:2888) and member 3 (host3:2888), but no description
+					[NONE] A* mute                  | copy
+					SINGLE [NONE] mute              | refuse: member 3 (host3:2888), but no description
+					SINGLE [NONE] A                 | wait: the ensemble has data on member 3
+					SINGLE [NONE] -                 | vote
+					SINGLE NONE [NONE]              | wait: Start these members first
+					SINGLE NEW [NONE] - -           | vote
+					SINGLE NEW NEW [NONE] -         | wait: Start these members first
+					[SINGLE] NONE NONE              | wait: Start member 2
+					[SINGLE] NEW -                  | vote
+					[SINGLE] NEW - - -              | wait: has no majority yet
+					[SINGLE] NEW A                  | refuse: an ensemble already exists on member 3
+					[SINGLE] NEW mute               | refuse: member 3 (host3:2888), but no description
+					[A] - -                         | wait: Start member 2 (host2:2888) and member 3 (host3:2888)
+					[A] A -                         | vote
+					[A] A (B)                       | vote
+					[A] A B                         | refuse: Stop Roster on member 3 (host3:2888)
+					[A] NEW B                       | refuse: Stop Roster on member 3
+					[A] A ?                         | wait: whether ZooKeeper runs on member 3
+					[A] NEW -                       | vote
+					[A] NONE -                      | wait: There is no data on member 2
+					[A] NONE NONE                   | wait: Only one member has its data
+					[A] B -                         | wait: data of another installation on member 2
+					SINGLE [A] -                    | wait: data of another installation on member 1
+					[A] B B                         | refuse: move /data/version-2 to a safe place
+					[A] B* -                        | refuse: another installation than member 2
+					[A] mute -                      | refuse: member 2 (host2:2888), but no description
+					[A] mute mute                   | refuse: reach the quorum port of this member
+					[A] A mute                      | refuse: member 3 (host3:2888), but no description
+					[A] mute B                      | refuse: member 2 (host2:2888), but no description
+					[A] A B - -                     | wait: Start member 4
+					[A] A A (B) (B)                 | vote
+					[A] A A (B) B                   | refuse: Stop Roster on member 5
+					""")
 	void admissionDependsOnTheDataAndActivityOfAllMembers(String members, String expected) {
 		String[] words = members.split(" ");
 		List<Greeting> greetings = new ArrayList<>();
-		List<Integer> earlierReleases = new ArrayList<>();
+		List<Integer> withoutGreeting = new ArrayList<>();
 		List<Integer> undetermined = new ArrayList<>();
 		int ownId = 0;
 		for (int id = 1; id <= words.length; id++) {
@@ -72,8 +77,8 @@ class AdmissionRulesTests {
 			if (word.startsWith("[")) {
 				ownId = id;
 			}
-			else if (word.startsWith("old")) {
-				earlierReleases.add(id);
+			else if (word.equals("mute")) {
+				withoutGreeting.add(id);
 			}
 			else if (word.equals("?")) {
 				undetermined.add(id);
@@ -87,7 +92,7 @@ class AdmissionRulesTests {
 			}
 		}
 		Admission admission = rules(ownId, words.length, 0).decide(data(words[ownId - 1]),
-				new Peers(greetings, earlierReleases, members.contains("old*"), undetermined), false);
+				new Peers(greetings, withoutGreeting, undetermined), false);
 		String[] kindAndText = expected.split(": ");
 		assertThat(describe(admission)).startsWith(kindAndText[0]).contains(kindAndText);
 	}
@@ -116,7 +121,7 @@ class AdmissionRulesTests {
 			greetings.add(
 					new Greeting(greetings.size() + 2, Activity.RUNS, data(word).content(), data(word).installation()));
 		}
-		Peers peers = new Peers(greetings, List.of(), false, List.of());
+		Peers peers = new Peers(greetings, List.of(), List.of());
 		assertThat(rules(1, greetings.size() + 1, 0).isOutnumbered(data(own), peers)).isEqualTo(outnumbered);
 	}
 
@@ -132,7 +137,7 @@ class AdmissionRulesTests {
 			.filter((id) -> id != memberId)
 			.mapToObj((id) -> new Greeting(id, Activity.RUNS, data.content(), data.installation()))
 			.toList();
-		Peers peers = new Peers(greetings, List.of(), false, List.of());
+		Peers peers = new Peers(greetings, List.of(), List.of());
 		return describe(rules(memberId, voters, 2).decide(data, peers, false));
 	}
 
