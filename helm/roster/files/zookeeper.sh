@@ -14,7 +14,6 @@ start() {
 stop() {
   kill "$server"
   wait "$server"
-  forget_epoch
 }
 
 exists() { compgen -G "$1" >/dev/null; }
@@ -23,7 +22,7 @@ has_writes() { exists '/datalog/version-2/log.*' || exists '/data/version-2/snap
 serves() { printf srvr | nc -w 2 127.0.0.1 2181 | grep -q ^Mode:; }
 
 # A start without a vote stores the epoch -1. A later start with a vote would write the empty snapshot.0, and then fail
-# on that epoch. This also runs after a stop, because the next start may be that of an older chart.
+# on that epoch.
 forget_epoch() {
   if is_empty || grep -qsx -- -1 /data/version-2/currentEpoch; then
     rm -f /data/version-2/{snapshot.0,acceptedEpoch,currentEpoch}
@@ -61,6 +60,7 @@ await_leader_or_empty_members() {
 
 start_new_ensemble() {
   stop
+  forget_epoch
   if is_empty; then
     echo "All members are empty, so they form a new ensemble."
     # ZooKeeper deletes this file when it has read it.

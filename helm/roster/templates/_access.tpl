@@ -141,7 +141,7 @@ certificates, because the znodes belong to the old users.
 {{- $access := .Values.ensembleAccess -}}
 {{- if $access.byCertificate -}}
 {{- if not (include "roster.tls" (dict "root" . "atLeast" "mutual")) -}}
-{{- $mode := include "roster.tlsMode" . -}}
+{{- $mode := .Values.tls.mode -}}
 {{- fail (printf "ensembleAccess.byCertificate needs tls.mode \"mutual\", and it is %q." $mode) -}}
 {{- else if not $access.enabled -}}
 {{- fail "ensembleAccess.byCertificate needs ensembleAccess.enabled." -}}

@@ -9,7 +9,7 @@ the web console).
 {{- $paths := concat (list "/api" "/v3/api-docs" "/swagger-ui" "/swagger-ui.html") (.console | default list) }}
 {{- include "roster.ingress" (dict "root" .root "part" .part "paths" $paths "values" $values.ingress) }}
 {{- include "roster.httpRoute" (dict
-  "root" .root "part" .part "port" .port "key" .key "paths" $paths "values" ($values.httpRoute | default dict)) }}
+  "root" .root "part" .part "port" .port "key" .key "paths" $paths "values" $values.httpRoute) }}
 {{- end }}
 
 {{/* Renders an Ingress, or nothing if no host is set. Arguments: root, part, paths, values. */}}
@@ -91,8 +91,7 @@ spec:
           name: {{ include "roster.name" . }}
           port: {{ include "roster.port" . }}
           weight: 1
-      {{- /* The reused values of an older chart have no timeout. */}}
-      {{- with dig "timeout" "0s" .values }}
+      {{- with .values.timeout }}
       timeouts:
         request: {{ . }}
       {{- end }}

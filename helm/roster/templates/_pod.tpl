@@ -4,8 +4,7 @@ values (such as .Values.lockService), and the further entries that their comment
 */}}
 
 {{/*
-Returns a pod setting as YAML. The part's value replaces the top-level value of the same name. Both may be missing in an
-upgrade that reuses the values of an older chart.
+Returns a pod setting as YAML. The part's value replaces the top-level value of the same name.
 Arguments: pod, key.
 */}}
 {{- define "roster.podValue" -}}

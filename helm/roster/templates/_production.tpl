@@ -27,7 +27,7 @@
 {{- end }}
 {{- end }}
 {{- $nextModes := dict "none" "offered" "offered" "preferred" "preferred" "required" }}
-{{- with get $nextModes (include "roster.tlsMode" .) }}
+{{- with get $nextModes .Values.tls.mode }}
 
 - All servers still accept connections without TLS, until tls.mode is "required". This command takes the next step.
   Switch all applications to TLS before the step to "required": see src/docs/how-to/kubernetes-tls.md.

@@ -1,8 +1,3 @@
-{{/* Returns tls.mode. The value is missing in an upgrade that reuses the values of an older chart. */}}
-{{- define "roster.tlsMode" -}}
-{{ (.Values.tls | default dict).mode | default "none" }}
-{{- end }}
-
 {{- define "roster.tlsModes" -}}
 none offered preferred required mutual
 {{- end }}
@@ -10,7 +5,7 @@ none offered preferred required mutual
 {{/* Returns "true" if tls.mode is the given mode or a later one. Arguments: root, atLeast (a mode). */}}
 {{- define "roster.tls" -}}
 {{- $modes := include "roster.tlsModes" . -}}
-{{- $reachedModes := regexFind (printf ".*%s" (include "roster.tlsMode" .root)) $modes -}}
+{{- $reachedModes := regexFind (printf ".*%s" .root.Values.tls.mode) $modes -}}
 {{- if contains .atLeast $reachedModes }}true{{ end -}}
 {{- end }}
 
@@ -22,7 +17,7 @@ none offered preferred required mutual
 
 {{/* Returns the name of the user's TLS Secret, if any. Arguments: root, kind (a key of tls.existingSecrets). */}}
 {{- define "roster.existingTlsSecret" -}}
-{{ get ((.root.Values.tls | default dict).existingSecrets | default dict) .kind }}
+{{ get .root.Values.tls.existingSecrets .kind }}
 {{- end }}
 
 {{/*
@@ -47,7 +42,7 @@ Arguments: root, kind (a key of tls.existingSecrets).
 {{- $mutual := include "roster.tls" (dict "root" . "atLeast" "mutual") -}}
 {{- if include "roster.tls" (dict "root" . "atLeast" "offered") -}}
 serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory
-sslQuorum={{ ne (include "roster.tlsMode" .) "offered" }}
+sslQuorum={{ ne .Values.tls.mode "offered" }}
 portUnification={{ not $required }}
 client.portUnification={{ not $required }}
 {{- range $who := list "ssl" "ssl.quorum" }}
@@ -153,7 +148,7 @@ reject the pods that have not restarted yet. The previous mode is read from the 
 {{- $last = index (splitList " " $modes) (add1 $i) -}}
 {{- end -}}
 {{- end -}}
-{{- $mode := include "roster.tlsMode" $ -}}
+{{- $mode := $.Values.tls.mode -}}
 {{- $isStepUp := contains (printf "%s %s" $last $mode) $modes -}}
 {{- $isStepDown := contains (printf "%s %s" $mode $last) $modes -}}
 {{- if not (or (eq $last $mode) $isStepUp $isStepDown) -}}
@@ -175,7 +170,7 @@ zoo.cfg shows the previous mode. Other modes may be skipped, because the ensembl
 {{- $port := first $ports -}}
 {{- if not (has $port.name (include "roster.servicePorts" . | splitList " ")) -}}
 {{- fail (cat
-  (printf "tls.mode cannot change to %q at once:" (include "roster.tlsMode" .))
+  (printf "tls.mode cannot change to %q at once:" .Values.tls.mode)
   (printf "it closes the port %v, the only one that callers of %s have." $port.port $name)
   "First upgrade to \"preferred\", and let all callers change their port.") -}}
 {{- end -}}

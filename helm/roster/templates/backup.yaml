@@ -1,8 +1,7 @@
-{{- /* The reused values of an older chart have nothing below "backup", so this file repeats the defaults. */}}
-{{- $backup := .Values.backup | default dict }}
+{{- $backup := .Values.backup }}
 {{- $name := include "roster.backupName" $ }}
 {{- $labels := include "roster.labels" (dict "root" $ "part" "backup") }}
-{{- $storage := merge (dict) ($backup.storage | default dict) (dict "size" "8Gi" "className" "") }}
+{{- $storage := $backup.storage }}
 {{- /* Without a schedule, the claim stays in the release as it was. Otherwise Helm could not roll back to it. */}}
 {{- $known := dict }}
 {{- /* With an external ensemble, users need no access to claims. */}}
@@ -79,7 +78,7 @@ spec:
 set -e
 rm -f roster-*.part
 roster backup "roster-$(date -u +%Y-%m-%dT%H%M%SZ).snapshot"
-printf '%s\n' roster-????-??-??T??????Z.snapshot | sort -r | tail -n +{{ add1 (.Values.backup.keep | default 14) }} |
+printf '%s\n' roster-????-??-??T??????Z.snapshot | sort -r | tail -n +{{ add1 .Values.backup.keep }} |
   while read -r file; do rm -v "$file"; done
 {{- end }}
 

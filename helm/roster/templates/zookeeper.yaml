@@ -61,7 +61,7 @@ differ by one, any two majorities share a member. A single member runs standalon
 
 The current number is read from zoo.cfg, because the StatefulSet may be deleted or scaled to zero while an operator
 changes its volumes or restores a backup. After "helm uninstall", the number is read from the ConfigMap
-"zookeeper-volumes". Older charts did not create that ConfigMap. In that case the volumes are counted, although they
+"zookeeper-volumes". Volumes can exist without that ConfigMap. In that case they are counted, although they
 include the volumes of removed members.
 */}}
 {{- define "roster.checkMembers" -}}

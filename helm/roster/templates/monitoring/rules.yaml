@@ -203,9 +203,9 @@ spec:
           "summary" "A certificate of the SSL bundle {{ $labels.bundle }} expires within 14 days."
           "description" "After that, no new connection succeeds.") }}
         {{- end }}
-        {{- if (.Values.backup).schedule }}
+        {{- if .Values.backup.schedule }}
         {{- $cronJob := printf "namespace=%q, cronjob=%q" .Release.Namespace (include "roster.backupName" $) }}
-        {{- $hours := .Values.backup.alertAfterHours | default 26 | int }}
+        {{- $hours := int .Values.backup.alertAfterHours }}
         {{- /* A CronJob that has never succeeded has no time of success, so its creation counts. */}}
         {{- include "roster.alert" (dict
           "root" $
@@ -307,9 +307,7 @@ The window must be at least four times "for", or a single fault that is shorter 
           annotations:
             summary: {{ .summary | quote }}
             description: {{ .description | quote }}
-            {{- /* An upgrade with --reuse-values keeps the default of an older chart, which is a placeholder. */}}
-            {{- $placeholder := "^(https://github\\.com/example/roster/.*|helm/OPERATIONS\\.md)$" }}
-            {{- with regexReplaceAll $placeholder .root.Values.monitoring.runbook "" }}
+            {{- with .root.Values.monitoring.runbook }}
             runbook_url: {{ printf "%s#%s" . ($.name | lower) | quote }}
             {{- end }}
 {{- end }}

@@ -1,6 +1,5 @@
 package io.roster.acceptance.chart;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.Set;
@@ -37,10 +36,9 @@ public final class ChartLines {
 	 * @param chart the folder of the chart
 	 * @param values the file with the values
 	 * @return the lines, sorted
-	 * @throws IOException if the chart cannot be read
 	 */
-	public static SortedSet<String> of(Path chart, Path values) throws IOException {
-		return of(Manifests.reusing(chart, values, ChartTests.EVERYTHING));
+	public static SortedSet<String> of(Path chart, Path values) {
+		return of(Manifests.withFile(chart, values, ChartTests.EVERYTHING));
 	}
 
 	/**
@@ -48,12 +46,11 @@ public final class ChartLines {
 	 * @param chart the folder of the chart
 	 * @param values the file with the values
 	 * @return the lines, sorted
-	 * @throws IOException if the chart cannot be read
 	 */
-	public static SortedSet<String> withTls(Path chart, Path values) throws IOException {
+	public static SortedSet<String> withTls(Path chart, Path values) {
 		Map<String, Object> all = new TreeMap<>(ChartTests.BY_CERTIFICATE);
 		all.putAll(ChartTests.SIGN_IN);
-		return of(Manifests.reusing(chart, values, all));
+		return of(Manifests.withFile(chart, values, all));
 	}
 
 	private static SortedSet<String> of(Manifests manifests) {

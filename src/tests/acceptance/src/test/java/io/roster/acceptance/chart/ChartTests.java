@@ -366,7 +366,9 @@ class ChartTests {
 			"monitoring.labels.a, 1", "tls.mode, true", "tls.enabled, true", "tls.existingSecrets.members, a",
 			"tls.existingSecrets.http, Not_A_Name", "ensembleAccess.byCertificate, maybe", "backup.keep, 0",
 			"backup.cron, daily", "lockService.httpRoute.timeout, never",
-			"lockService.httpRoute.hostnames[0], Not_A_Host", "zookeeper.keepAddresses, maybe" })
+			"lockService.httpRoute.hostnames[0], Not_A_Host", "zookeeper.keepAddresses, maybe",
+			"monitoring.runbook, operate.md", "tls.mode, null", "zookeeper.readinessDelaySeconds, null",
+			"zookeeper.keepAddresses, null", "backup.keep, null", "lockService.httpRoute.timeout, null" })
 	void aWrongValueIsRefused(String key, String value) {
 		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", Map.of(key, value)))
 			.hasMessageContaining("values don't meet the specifications of the schema")

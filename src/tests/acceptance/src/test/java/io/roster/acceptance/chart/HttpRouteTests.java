@@ -74,7 +74,7 @@ class HttpRouteTests {
 			.replace("hostnames: []", "hostnames: [roster.test]")
 			.replace("parentRefs: []", "parentRefs: [{group: '', kind: Service, name: edge, namespace: mesh}]");
 		Path file = Files.writeString(folder.resolve("values.yaml"), values);
-		Manifests manifests = Manifests.reusing(ChartTests.CHART, file, Map.of());
+		Manifests manifests = Manifests.withFile(ChartTests.CHART, file, Map.of());
 		assertThat(list(manifests.object("HTTPRoute", "lock-service"), "spec", "parentRefs"))
 			.containsExactly(Map.of("group", "", "kind", "Service", "name", "edge", "namespace", "mesh"));
 	}

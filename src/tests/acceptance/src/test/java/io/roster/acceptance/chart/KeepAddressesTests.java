@@ -1,6 +1,5 @@
 package io.roster.acceptance.chart;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,7 +13,6 @@ import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static io.roster.acceptance.chart.Manifests.at;
@@ -49,12 +47,6 @@ class KeepAddressesTests {
 	@Test
 	void observersAndDemosKeepAddresses() {
 		assertAllKeepAddresses(rendered(Map.of("zookeeper.observers", 2, "demos.enabled", true)), 2, 4);
-	}
-
-	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.chart.ReleasedChartTests#values")
-	void theValuesOfAReleaseKeepAddresses(Path values) throws IOException {
-		assertAllKeepAddresses(Manifests.reusing(ChartTests.CHART, values, Map.of()), 1, 2);
 	}
 
 	@ParameterizedTest

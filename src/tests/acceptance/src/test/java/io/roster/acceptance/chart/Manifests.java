@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -50,18 +49,14 @@ final class Manifests {
 	}
 
 	/**
-	 * Renders a chart with the values of another one, as
-	 * {@code helm upgrade --reuse-values} does: a value that is new in the chart is
-	 * missing.
+	 * Renders a chart with a file of values, as for {@code helm -f}.
 	 * @param chart the folder of the chart
-	 * @param defaults the file with all values
+	 * @param file the values that override the chart's defaults
 	 * @param values further values, as for {@code helm --set}
 	 * @return the objects
 	 */
-	static Manifests reusing(Path chart, Path defaults, Map<String, ?> values) throws IOException {
-		Path copy = withoutCluster(chart);
-		Files.copy(defaults, copy.resolve("values.yaml"), StandardCopyOption.REPLACE_EXISTING);
-		return render(copy, "roster", "team", "1.33", values);
+	static Manifests withFile(Path chart, Path file, Map<String, ?> values) {
+		return parsed(template(withoutCluster(chart), "roster", "team", "1.33", values).withValuesFile(file).call());
 	}
 
 	/**
@@ -93,12 +88,17 @@ final class Manifests {
 
 	private static Manifests render(Path chart, String release, String namespace, String kubeVersion,
 			Map<String, ?> values) {
+		return parsed(template(chart, release, namespace, kubeVersion, values).call());
+	}
+
+	private static TemplateCommand template(Path chart, String release, String namespace, String kubeVersion,
+			Map<String, ?> values) {
 		TemplateCommand command = new Helm(chart).template()
 			.withName(release)
 			.withNamespace(namespace)
 			.withKubeVersion(kubeVersion);
 		values.forEach(command::set);
-		return parsed(command.call());
+		return command;
 	}
 
 	/**

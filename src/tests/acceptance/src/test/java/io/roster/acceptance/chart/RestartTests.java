@@ -12,8 +12,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static io.roster.acceptance.chart.Manifests.text;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -61,13 +59,6 @@ class RestartTests {
 	@Test
 	void aSingleMemberHasNoDelay() {
 		assertThat(probe(Manifests.rendered("roster", "1.33", Map.of("zookeeper.members", 1)))).doesNotContain(DELAY);
-	}
-
-	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.chart.ReleasedChartTests#values")
-	void theValuesOfAReleaseGetTheDefaultDelay(Path values) throws IOException {
-		assertThat(probe(Manifests.reusing(ChartTests.CHART, values, Map.of()))).contains(DELAY)
-			.isEqualTo(probe(Manifests.rendered("roster", "1.33", Map.of())));
 	}
 
 	private boolean isReady(int delay, String member, String service) throws Exception {

@@ -78,7 +78,7 @@ final class ScriptedMember {
 		run(script(), String.join(" ", jvmFlags));
 	}
 
-	/** Starts ZooKeeper alone, as the charts up to 0.1.0-preview.10 do. */
+	/** Starts ZooKeeper alone, as the official image does. */
 	void startWithoutScript() throws IOException {
 		run("exec " + JAVA + QuorumPeerMain.class.getName() + " $1", "");
 	}

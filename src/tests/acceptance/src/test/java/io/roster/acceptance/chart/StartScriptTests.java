@@ -106,16 +106,6 @@ class StartScriptTests {
 	}
 
 	@Test
-	void aMemberThatWasStoppedWhileItWaitedStartsWithoutTheScript() throws Exception {
-		ScriptedMember member = startWaitingMember();
-		member.container().destroy();
-		assertThat(member.container().onExit()).succeedsWithin(BOUND);
-		member.startWithoutScript();
-		awaitAnswer(member);
-		assertThat(member.snapshots()).isOne();
-	}
-
-	@Test
 	void aMemberThatFailsWithoutTheScriptWaitsAgainWithIt() throws Exception {
 		ScriptedMember member = startWaitingMember();
 		stop(member);

@@ -110,7 +110,7 @@ class PagesIT {
 			.isEqualTo(Access.of(this.cluster).key("operator"));
 	}
 
-	/** A chart with another default, and without a value that is new. */
+	/** A chart with another default. */
 	private static Path olderChart() throws IOException {
 		Path chart = Repository.root().resolve("helm/roster");
 		Path copy = Operator.file("older-chart");

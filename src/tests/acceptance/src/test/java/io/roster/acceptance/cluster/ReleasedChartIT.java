@@ -9,16 +9,15 @@ import java.util.stream.Stream;
 
 import io.roster.acceptance.Repository;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * The chart and the images of each release are upgraded to those of this build, and
+ * The chart and the images of the last release are upgraded to those of this build, and
  * rolled back. No call fails, and no lease is lost.
  */
 @Tag("cluster")
@@ -27,18 +26,9 @@ class ReleasedChartIT {
 	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
 
 	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
-	void aReleaseIsUpgradedUnderLoad(io.roster.acceptance.upgrade.Release old, @TempDir Path folder) throws Exception {
-		upgradeAndRollBack(old, false, folder);
-	}
-
-	@Test
-	void theLastReleaseIsUpgradedUnderLoadWithTls(@TempDir Path folder) throws Exception {
-		upgradeAndRollBack(io.roster.acceptance.upgrade.Release.last(), true, folder);
-	}
-
-	private static void upgradeAndRollBack(io.roster.acceptance.upgrade.Release old, boolean tls, Path folder)
-			throws Exception {
+	@ValueSource(booleans = { false, true })
+	void theLastReleaseIsUpgradedUnderLoad(boolean tls, @TempDir Path folder) throws Exception {
+		io.roster.acceptance.upgrade.Release old = io.roster.acceptance.upgrade.Release.last();
 		Optional<Settings> settings = Settings.read();
 		assumeTrue(settings.isPresent(), "KUBECONFIG names no file");
 		assumeTrue(Settings.hasReleases(), "cluster.releases is not set");

@@ -60,7 +60,7 @@ record Settings(Path kubeConfig, String namespace, List<Path> values, Duration t
 	}
 
 	/**
-	 * Whether the cluster has the images of each release, with its name as their tag:
+	 * Whether the cluster has the images of the last release, with its name as their tag:
 	 * {@code cluster.releases}.
 	 */
 	static boolean hasReleases() {
