@@ -25,11 +25,6 @@ public record ZnodeRoots(String instances, String services, String locks, String
 	public static final String ROSTER = "/roster";
 
 	/**
-	 * The root below which starters up to 0.1.0-preview.3 report on their configuration.
-	 */
-	public static final String REFUSALS = ROSTER + "/refusals";
-
-	/**
 	 * The root of the version history of configuration values, which applications read.
 	 */
 	public static final String CONFIG_HISTORY = ConfigZnodes.HISTORY;

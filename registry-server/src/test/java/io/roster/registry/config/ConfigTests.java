@@ -283,17 +283,19 @@ class ConfigTests extends AbstractServerTests {
 		put("refusing", "ride.seats", "2");
 		this.nodes.add("refusing", 9);
 		this.nodes.add("refusing", 10);
-		this.nodes.write("/roster/refusals/1",
-				"""
-						{"publicReasons":true,"refused":[{"context":"/config/refusing","property":"ride.price","reason":"no number"},
-						{"context":"/config/others","property":"ride.seats","reason":"no number"}]}""");
-		this.nodes.write("/roster/refusals/2", "{\"refused\":[{\"context\":\"/config/refusing\"}, null]}");
-		this.nodes.write("/roster/refusals/3", "garbage");
+		String report = """
+				{"application":"refusing","revision":"%d","publicReasons":true,"refused":[%s]}""";
+		String refused = """
+				{"context":"/config/refusing","property":"ride.price","reason":"no number"},
+				{"context":"/config/others","property":"ride.seats","reason":"no number"},
+				{"context":"/config/refusing"}, null""";
+		this.nodes.write("/roster/reports/0/1", report.formatted(Long.MAX_VALUE, refused));
+		this.nodes.write("/roster/reports/0/2", "garbage");
 		await().atMost(Duration.ofSeconds(30))
 			.untilAsserted(() -> assertThat(property("refusing", "ride.price").path("refused"))
 				.hasToString("{\"instances\":1,\"of\":2,\"reasons\":[\"no number\"]}"));
 		assertThat(property("refusing", "ride.seats").has("refused")).isFalse();
-		this.nodes.write("/roster/refusals/1", "{\"refused\":[]}");
+		this.nodes.write("/roster/reports/0/1", report.formatted(Long.MAX_VALUE, ""));
 		await().atMost(Duration.ofSeconds(30)).until(() -> !property("refusing", "ride.price").has("refused"));
 	}
 

@@ -71,8 +71,9 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 			awaitTold(reader, "services", (data) -> true);
 			this.nodes.write("/config/console/colour", "green");
 			awaitTold(reader, "config", (data) -> data.get("application").asString().equals("console"));
-			this.nodes.write("/roster/refusals/console",
-					"{\"publicReasons\":true,\"refused\":[{\"context\":\"/config/sign\",\"property\":\"colour\",\"reason\":\"is no colour\"}]}");
+			this.nodes.write("/roster/reports/0/console", """
+					{"application":"sign","revision":"1","publicReasons":true,
+					"refused":[{"context":"/config/sign","property":"colour","reason":"is no colour"}]}""");
 			awaitTold(reader, "config", (data) -> data.get("application").asString().equals("sign"));
 		}
 	}

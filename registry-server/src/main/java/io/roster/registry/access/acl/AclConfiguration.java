@@ -49,7 +49,6 @@ class AclConfiguration {
 			NeighbourSearch neighbours) {
 		AclPlan plan = AclPlan.of(coordination.access())
 			.withTree(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE, AclPlan.ALL)
-			.withTree(ZnodeRoots.REFUSALS, ZnodeGrant.SHARED, 0)
 			.withNode(ReportNode.ROOT, ZnodeGrant.READABLE)
 			.withNode(Shares.PATH, ZnodeGrant.READABLE)
 			.withTree(ReserveFormat.ROOT, ZnodeGrant.READABLE, AclPlan.ALL)

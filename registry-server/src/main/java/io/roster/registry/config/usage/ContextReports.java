@@ -44,14 +44,6 @@ record ContextReports(List<Report> complete, List<Report> incomplete, SortedMap<
 	record Mention(Report report, Report.Entry entry) {
 
 		/**
-		 * Returns whether the instance reports that it imports the context of the entry.
-		 * Earlier versions of the starter do not report their imports.
-		 */
-		boolean isContextImported() {
-			return this.report.contexts().contains(this.entry.context());
-		}
-
-		/**
 		 * Returns whether the instance refuses the stored value, and keeps its previous
 		 * one.
 		 */

@@ -58,9 +58,7 @@ public final class ContextUsage {
 
 	/**
 	 * Returns how many instances refuse a value, with up to ten distinct reasons. Ignores
-	 * the refusal of an importing instance whose report is older than the given version.
-	 * The total number of instances is omitted if it is lower than the number of
-	 * refusals.
+	 * the refusal of an instance whose report is older than the given version.
 	 * @param key the name of the property
 	 * @param version the zxid of the value
 	 * @return the summary, or {@code null} if no instance refuses the value
@@ -68,7 +66,7 @@ public final class ContextUsage {
 	public @Nullable RefusalView findRefusal(String key, long version) {
 		List<Mention> refusals = new ArrayList<>();
 		for (Mention mention : mentions(key)) {
-			boolean isOutdated = mention.isContextImported() && mention.report().revision() < version;
+			boolean isOutdated = mention.report().revision() < version;
 			if (mention.isRefusal() && !isOutdated) {
 				refusals.add(mention);
 			}
@@ -82,8 +80,7 @@ public final class ContextUsage {
 			.distinct()
 			.limit(MAX_EXAMPLES)
 			.toList();
-		Integer total = (countInstances() >= refusals.size()) ? countInstances() : null;
-		return new RefusalView(refusals.size(), total, reasons);
+		return new RefusalView(refusals.size(), countInstances(), reasons);
 	}
 
 	/**
@@ -101,33 +98,20 @@ public final class ContextUsage {
 	public UsageView getUsage(String key, long version) {
 		Tally tally = new Tally();
 		Set<Report> counted = Collections.newSetFromMap(new IdentityHashMap<>());
-		int legacyReports = 0;
 		for (Mention mention : mentions(key)) {
 			Report report = mention.report();
-			boolean hasRead = report.revision() >= version;
-			if (report.application() == null) {
-				legacyReports++;
-			}
-			if (hasRead) {
+			if (report.revision() >= version) {
 				tally.add(mention.entry().state(), 1,
 						Stream.of(new Example(report.instance(), mention.entry().reason())));
-				if (mention.isContextImported()) {
-					counted.add(report);
-				}
-			}
-			else if (!mention.isContextImported()) {
-				tally.add(UseState.PENDING, 1, Stream.of(toExample(report)));
+				counted.add(report);
 			}
 		}
 		int complete = (int) counted.stream().filter(Report::complete).count();
 		addRemainingReports(tally, this.reports.complete(), version, counted, complete, UseState.IN_USE);
 		addRemainingReports(tally, this.reports.incomplete(), version, counted, counted.size() - complete,
 				UseState.UNKNOWN);
-		// An instance with an earlier starter is also among the silent instances. It
-		// cannot be identified there, so no examples are given in that case.
-		List<String> silentNames = (legacyReports > 0) ? List.of() : this.silent.names();
-		tally.add(UseState.UNKNOWN, this.silent.count() - legacyReports,
-				silentNames.stream().map((name) -> new Example(name, null)));
+		tally.add(UseState.UNKNOWN, this.silent.count(),
+				this.silent.names().stream().map((name) -> new Example(name, null)));
 		if (this.isSharedContext) {
 			tally.ignoreUnreadIfAnyReads();
 		}

@@ -17,8 +17,7 @@ import org.jspecify.annotations.Nullable;
  * An instance's {@link ReportOnConfig}, reduced to a single state for each value that it
  * mentions.
  *
- * @param application the name of the application, or {@code null} for starters up to
- * 0.1.0-preview.2, which report only refusals
+ * @param application the name of the application
  * @param instance the display name of the instance
  * @param revision the version up to which the instance has read all values
  * @param contexts the paths of the configuration contexts that the instance imports
@@ -28,13 +27,12 @@ import org.jspecify.annotations.Nullable;
  * @param complete whether the instance uses all other values that it has read
  * @param hiddenLists the application's own lists that are hidden by stored lists
  */
-record Report(@Nullable String application, @Nullable String instance, long revision, Set<String> contexts,
-		List<Entry> entries, List<Note> missed, boolean complete, List<HiddenList> hiddenLists) {
+record Report(String application, @Nullable String instance, long revision, Set<String> contexts, List<Entry> entries,
+		List<Note> missed, boolean complete, List<HiddenList> hiddenLists) {
 
 	/**
 	 * Converts the content of a report znode, or returns {@code null} if the znode
-	 * contains no configuration report. Keeps only the worst state of each value, and
-	 * uses the znode's mzxid if the report has no revision.
+	 * contains no configuration report. Keeps only the worst state of each value.
 	 */
 	static @Nullable Report of(ReportData data) {
 		if (!(data.report() instanceof ReportOnConfig report)) {
@@ -48,10 +46,11 @@ record Report(@Nullable String application, @Nullable String instance, long revi
 			keepWorst(entries, new Entry(each.context(), each.property(), stateOf(each), each.reason()));
 		}
 		List<Note> missed = report.notes().stream().filter(Note::isMissedAtStart).toList();
-		// Without a revision, use the report's own mzxid: a report cannot refer to a
-		// value that was written after it.
-		long revision = (report.revision() >= 0) ? report.revision() : data.stat().getMzxid();
-		return new Report(report.application(), report.instance(), revision, new HashSet<>(report.contexts()),
+		// The list of contexts may be truncated, and each entry must belong to an
+		// importer.
+		Set<String> contexts = new HashSet<>(report.contexts());
+		entries.values().forEach((entry) -> contexts.add(entry.context()));
+		return new Report(report.application(), report.instance(), report.revision(), contexts,
 				List.copyOf(entries.values()), missed, report.complete(), report.hiddenLists());
 	}
 

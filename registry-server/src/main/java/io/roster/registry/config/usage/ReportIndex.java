@@ -40,9 +40,7 @@ final class ReportIndex {
 	}
 
 	private void add(Report report) {
-		if (report.application() != null) {
-			this.applications.computeIfAbsent(report.application(), (name) -> new ArrayList<>()).add(report);
-		}
+		this.applications.computeIfAbsent(report.application(), (name) -> new ArrayList<>()).add(report);
 		for (String path : report.contexts()) {
 			ContextReports context = getOrCreateContext(path);
 			if (report.complete()) {

@@ -10,8 +10,8 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 
 /**
- * The registered instances that have no configuration report. Such an instance uses an
- * earlier version of the starter, does not use the starter, or imports no configuration.
+ * The registered instances that have no configuration report. Such an instance does not
+ * use the starter, imports no configuration, or has not written its report yet.
  *
  * @param count the number of these instances
  * @param names the addresses of some of these instances

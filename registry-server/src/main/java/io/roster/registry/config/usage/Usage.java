@@ -57,11 +57,7 @@ public class Usage {
 		// spring.cloud.zookeeper.config.name may differ from the name of the service.
 		List<Report> importers = new ArrayList<>(contextReports.complete());
 		importers.addAll(contextReports.incomplete());
-		for (Report report : importers) {
-			if (report.application() != null) {
-				services.add(report.application());
-			}
-		}
+		importers.forEach((report) -> services.add(report.application()));
 		return new ContextUsage(contextReports, SilentInstances.of(services, this.directory, index), isSharedContext);
 	}
 

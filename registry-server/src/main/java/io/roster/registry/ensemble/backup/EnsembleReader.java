@@ -198,8 +198,7 @@ final class EnsembleReader {
 		if (path.equals("/") || path.equals(ZnodeRoots.ROSTER)) {
 			throw Problem.BACKUP_IMPOSSIBLE.exception(this.session.znodes().access().refusalOf(path) + ".");
 		}
-		boolean isLive = Stream
-			.of(this.roots.instances(), this.roots.services(), this.roots.locks(), ZnodeRoots.REFUSALS, ReportNode.ROOT)
+		boolean isLive = Stream.of(this.roots.instances(), this.roots.services(), this.roots.locks(), ReportNode.ROOT)
 			.anyMatch((root) -> path.startsWith(root + "/"));
 		if (!isLive && this.teams.stream().noneMatch((team) -> path.startsWith(team + "/"))) {
 			this.missing.add(path);

@@ -28,8 +28,7 @@ class ChildLists implements LimitSource {
 
 	ChildLists(ReportNodes reports, @Qualifier("rosterDiscoveryMirror") Mirror servers,
 			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
-		this.mirrors = Stream.concat(Stream.of(servers, reports.mirror(), reports.refusals()), services.stream())
-			.toList();
+		this.mirrors = Stream.concat(Stream.of(servers, reports.mirror()), services.stream()).toList();
 	}
 
 	/**

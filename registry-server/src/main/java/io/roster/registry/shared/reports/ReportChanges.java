@@ -1,28 +1,18 @@
 package io.roster.registry.shared.reports;
 
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import io.roster.coordination.NodeChange;
 import io.roster.discovery.ReportNode;
-import io.roster.registry.shared.ZnodeRoots;
 import org.apache.zookeeper.data.Stat;
 
 /**
  * A buffer of the instance reports that have changed since its consumer last drained it.
  */
 public final class ReportChanges {
-
-	/**
-	 * The parent znodes of the reports, in the order in which they are created. The
-	 * buckets come first, because applications prefer them.
-	 */
-	static final List<String> PARENTS = Stream.concat(ReportNode.BUCKETS.stream(), Stream.of(ZnodeRoots.REFUSALS))
-		.toList();
 
 	/**
 	 * The latest change of each report, by path. Guarded by {@code this}. The map is
@@ -37,7 +27,7 @@ public final class ReportChanges {
 	 */
 	synchronized void add(NodeChange change) {
 		String path = change.node().path();
-		if (PARENTS.contains(path.substring(0, path.lastIndexOf('/')))) {
+		if (ReportNode.BUCKETS.contains(path.substring(0, path.lastIndexOf('/')))) {
 			this.latest.put(path, change);
 		}
 	}

@@ -33,22 +33,17 @@ public class ReportNodes {
 
 	private final Mirror buckets;
 
-	private final Mirror refusals;
-
 	/**
-	 * Starts mirroring the reports of current and earlier starters. Missing parent znodes
-	 * are created each time one of the mirrors has been fully loaded.
+	 * Starts mirroring the reports. Missing parent znodes are created each time the
+	 * mirror has been fully loaded.
 	 */
 	ReportNodes(Coordination coordination) {
 		this.buckets = coordination.mirror(ReportNode.ROOT, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
-		this.refusals = coordination.mirror(ZnodeRoots.REFUSALS, MirrorOptions.withDataUpTo(MAX_REPORT_BYTES));
-		for (Mirror mirror : List.of(this.buckets, this.refusals)) {
-			mirror.subscribe((event) -> {
-				if (event instanceof MirrorEvent.Synced) {
-					createParents();
-				}
-			});
-		}
+		this.buckets.subscribe((event) -> {
+			if (event instanceof MirrorEvent.Synced) {
+				createParents();
+			}
+		});
 	}
 
 	/**
@@ -57,9 +52,7 @@ public class ReportNodes {
 	 */
 	public ReportChanges subscribe() {
 		ReportChanges changes = new ReportChanges();
-		for (Mirror mirror : List.of(this.buckets, this.refusals)) {
-			mirror.subscribe((event) -> event.changes().forEach(changes::add));
-		}
+		this.buckets.subscribe((event) -> event.changes().forEach(changes::add));
 		return changes;
 	}
 
@@ -72,23 +65,15 @@ public class ReportNodes {
 	}
 
 	/**
-	 * Returns the mirror of the reports that earlier versions of the starter write.
-	 */
-	public Mirror refusals() {
-		return this.refusals;
-	}
-
-	/**
 	 * Creates any missing parent znodes of the reports. Applications do not create them,
 	 * because their ACL must admit all applications. Runs periodically, because the
 	 * creation may fail while a quota is full.
 	 */
 	@Scheduled(fixedDelayString = "10s", initialDelayString = "10s")
 	final void createParents() {
-		Znodes znodes = Znodes.inStepWith(this.buckets, this.refusals);
-		List<String> missing = ReportChanges.PARENTS.stream()
+		Znodes znodes = Znodes.inStepWith(this.buckets);
+		List<String> missing = ReportNode.BUCKETS.stream()
 			.filter((path) -> this.buckets.snapshot().node(path).isEmpty())
-			.filter((path) -> this.refusals.snapshot().node(path).isEmpty())
 			.toList();
 		if (!missing.isEmpty()) {
 			create(znodes, ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE);
@@ -108,7 +93,6 @@ public class ReportNodes {
 	@PreDestroy
 	void close() {
 		this.buckets.close();
-		this.refusals.close();
 	}
 
 }

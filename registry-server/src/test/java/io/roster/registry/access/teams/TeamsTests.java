@@ -174,7 +174,6 @@ class TeamsTests {
 		String bucket = "/blue/roster/reports/f";
 		await().atMost(BOUND).until(() -> server.checkExists().forPath(bucket) != null);
 		assertThatExceptionOfType(NoAuthException.class).isThrownBy(() -> application.delete().forPath(bucket));
-		// An earlier registry-server closes each unknown znode below /roster.
 		server.setACL().withACL(only(servers(users))).forPath(bucket);
 		byte[] report = """
 				{"application":"shop","calls":[{"service":"stock","instances":1}]}""".getBytes(StandardCharsets.UTF_8);

@@ -31,6 +31,8 @@ class ConfigUsageTests extends AbstractServerTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
+	private static final String BUCKET = "/roster/reports/a";
+
 	@Test
 	void eachInstanceHasOneStateAndItsReason() throws Exception {
 		long version = put("states", "price");
@@ -50,7 +52,7 @@ class ConfigUsageTests extends AbstractServerTests {
 	}
 
 	@Test
-	void theCredentialsInTheSourceNamesOfEarlierStartersAreHidden() throws Exception {
+	void theCredentialsInTheNamesOfSourcesAreHidden() throws Exception {
 		long version = put("sources", "price");
 		String notes = "'notes':[" + entry("sources", "price", "overridden") + "]";
 		report("sources", "url", version, notes.replace("because", "URL [http://a:s3cret@files/a.yml] has priority"));
@@ -77,22 +79,18 @@ class ConfigUsageTests extends AbstractServerTests {
 	}
 
 	@Test
-	void theExceptionsThatEarlierStartersReportAreHidden() throws Exception {
-		String revision = "'revision':'" + put("earlier", "host") + "',";
-		String report = "{%s'refused':[{'context':'/config/earlier','property':'host','reason':'%s'}]}";
-		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/refusals"));
-		this.nodes.commit(List.of(creation("earlier-a", report.formatted(revision, "Illegal: amqp://a:s3cret@mq")),
-				creation("earlier-b", report.formatted(revision, "its value is not true or false")),
-				creation("earlier-c", report.formatted("", "\\u0027s3cret\\u0027 is not true or false"))));
-		await().atMost(BOUND)
-			.until(() -> this.api.json("/api/v1/config/earlier")
-				.at("/properties/host/refused/instances")
-				.asInt(0) == 3);
-		String shown = this.api.get("/api/v1/config/earlier").body() + this.api.get("/api/v1/config").body();
-		for (String name : List.of("a", "b", "c")) {
-			this.nodes.delete("/roster/refusals/earlier-" + name);
-		}
-		assertThat(shown).contains("its value is not true or false", "see the application's log")
+	void aReportWhoseReasonsAreNotPublicIsIgnored() throws Exception {
+		long version = put("private", "host");
+		this.nodes.add("private", 1);
+		this.nodes.add("private", 2);
+		awaitBuckets();
+		this.nodes.commit(List.of(creation("private-a", """
+				{'application':'private','instance':'127.0.0.1:1','revision':'%d','contexts':['/config/private'],
+				'refused':[{'context':'/config/private','property':'host','reason':'Illegal: amqp://a:s3cret@mq'}]}"""
+			.formatted(version))));
+		report("private", "127.0.0.1:2", version, "'refused':[]");
+		awaitStates("private", "/properties/host/usage", "UNKNOWN 1 [127.0.0.1:1]", "IN_USE 1 [127.0.0.1:2]");
+		assertThat(this.api.get("/api/v1/config/private").body() + this.api.get("/api/v1/config").body())
 			.doesNotContain("s3cret");
 	}
 
@@ -104,8 +102,6 @@ class ConfigUsageTests extends AbstractServerTests {
 		this.nodes.add("silent", 2);
 		report("silent", "127.0.0.1:1", version, "'refused':[]");
 		awaitStates("silent", "/properties/price/usage", "UNKNOWN 1 [127.0.0.1:2]", "IN_USE 1 [127.0.0.1:1]");
-		this.nodes.commit(List.of(creation("released", "{'refused':[" + entry("silent", "price", "") + "]}")));
-		awaitStates("silent", "/properties/price/usage", "REFUSED 1 []", "IN_USE 1 [127.0.0.1:1]");
 	}
 
 	@Test
@@ -113,19 +109,15 @@ class ConfigUsageTests extends AbstractServerTests {
 		long version = put("odd", "price");
 		report("odd", "a", version, "'refused':'all'");
 		report("odd", "b", version, "'refused':[{'property':7}]");
-		this.nodes.commit(List.of(creation("odd-c", "{'instance':'c','revision':'soon','contexts':['/config/odd']}"),
-				creation("odd-d", "[")));
-		awaitStates("odd", "/properties/price/usage", "UNKNOWN 3 [a, b, c]");
+		this.nodes.commit(List.of(creation("odd-c", "[")));
+		awaitStates("odd", "/properties/price/usage", "UNKNOWN 2 [a, b]");
 	}
 
 	@Test
-	void aValueIsInUseOnlyOnEvidence() throws Exception {
+	void aTruncatedReportCanNameAValueAsUsed() throws Exception {
 		long version = put("proof", "price");
 		report("proof", "long", version, "'truncated':true,'notes':[" + entry("proof", "price", "used") + "]");
-		this.nodes.commit(List.of(creation("proof-earlier",
-				"{'application':'proof','instance':'earlier','revision':'%d','contexts':['/config/proof'],'notes':[]}"
-					.formatted(version))));
-		awaitStates("proof", "/properties/price/usage", "UNKNOWN 1 [earlier]", "IN_USE 1 [long]");
+		awaitStates("proof", "/properties/price/usage", "IN_USE 1 [long]");
 	}
 
 	@Test
@@ -152,7 +144,7 @@ class ConfigUsageTests extends AbstractServerTests {
 						.isEqualTo("{'count':1,'properties':[{'application':'gone','key':'price','deleted':true,"
 								+ "'instances':1,'reason':'because'}]}"));
 		assertThat(this.api.get("/actuator/prometheus").body()).contains("\nroster_config_refused 1");
-		this.nodes.delete("/roster/reports/a/gone-keeps");
+		this.nodes.delete(BUCKET + "/gone-keeps");
 		await().atMost(BOUND)
 			.until(() -> this.api.get("/actuator/prometheus").body().contains("\nroster_config_refused 0"));
 	}
@@ -172,8 +164,8 @@ class ConfigUsageTests extends AbstractServerTests {
 					+ "'keyCount':2,'keys':['deleted','price']}]}");
 		}
 		finally {
-			this.nodes.delete("/roster/reports/a/early-a");
-			this.nodes.delete("/roster/reports/a/early-b");
+			this.nodes.delete(BUCKET + "/early-a");
+			this.nodes.delete(BUCKET + "/early-b");
 		}
 		awaitMissed("{'count':0,'applications':[]}");
 	}
@@ -202,7 +194,7 @@ class ConfigUsageTests extends AbstractServerTests {
 				this.nodes.commit(IntStream.range(from, from + 500)
 					.mapToObj((i) -> creation("crowd-" + i,
 							"""
-									{'application':'crowd%d','instance':'i%d','revision':'%d',
+									{'application':'crowd%d','instance':'i%d','revision':'%d','publicReasons':true,
 									'contexts':['/config/crowd%d','/config/application,crowd']}""".formatted(i % 200, i,
 									version, i % 200)))
 					.toList());
@@ -237,10 +229,14 @@ class ConfigUsageTests extends AbstractServerTests {
 	}
 
 	private void report(String context, String instance, long revision, String more) throws Exception {
-		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/refusals"));
+		awaitBuckets();
 		this.nodes.commit(List.of(creation(context + "-" + instance,
-				"{'application':'%s','instance':'%s','revision':'%d','contexts':['/config/%s'],'publicReasons':true,'evidence':true,%s}"
+				"{'application':'%s','instance':'%s','revision':'%d','contexts':['/config/%s'],'publicReasons':true,%s}"
 					.formatted(context, instance, revision, context, more))));
+	}
+
+	private void awaitBuckets() {
+		await().atMost(BOUND).until(() -> this.nodes.exists(BUCKET));
 	}
 
 	private static String entry(String context, String key, String kind) {
@@ -248,9 +244,8 @@ class ConfigUsageTests extends AbstractServerTests {
 	}
 
 	private static Op creation(String name, String json) {
-		String parent = name.startsWith("earlier-") ? "/roster/refusals/" : "/roster/reports/a/";
-		return Op.create(parent + name, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8), Ids.OPEN_ACL_UNSAFE,
-				CreateMode.EPHEMERAL);
+		return Op.create(BUCKET + "/" + name, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8),
+				Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
 	}
 
 }

@@ -16,19 +16,19 @@ class ReportFuzzTests {
 
 	static Stream<byte[]> seeds() {
 		String entry = "{'context':'/config/a','property':'b','kind':'restart','reason':'\\ud800'}";
+		String report = "{'application':'a','revision':'9','publicReasons':true,%s}";
 		return Stream
-			.of("", "null", "[]", "{'refused':[null,7]}", "{'revision':1e999999999,'truncated':[]}",
-					"{'revision':'9','contexts':['/config/a','/config/a',7],'refused':[%s],'notes':[%s]}"
-						.formatted(entry, entry))
+			.of("", "null", "[]", "{'revision':1e999999999}", report.formatted("'refused':[null,7],'truncated':[]"),
+					report.formatted("'refused':[%s]".formatted(entry)),
+					report.formatted("'contexts':['/config/a','/config/a',7],'refused':[%s],'notes':[%s]"
+						.formatted(entry, entry)))
 			.map((text) -> text.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
 	}
 
 	@MethodSource("seeds")
 	@FuzzTest
 	void countsAtMostOnce(byte[] data) {
-		Stat stat = new Stat();
-		stat.setMzxid(7);
-		Report report = Report.of(ReportData.parse("/a", stat, data));
+		Report report = Report.of(ReportData.parse("/a", new Stat(), data));
 		ReportIndex index = new ReportIndex("/config", Stream.ofNullable(report).toList());
 		ContextUsage usage = new ContextUsage(index.context("a"), new SilentInstances(0, List.of()), false);
 		assertThat(usage.getUsage("b", 8).instances()).isBetween(usage.countInstances(), 1);

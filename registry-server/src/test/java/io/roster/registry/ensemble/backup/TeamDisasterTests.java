@@ -224,8 +224,8 @@ class TeamDisasterTests {
 		restore(backup, "/");
 
 		CuratorFramework application = connect("/blue", this.blue.applications()).client();
-		for (String root : List.of("/servers", "/services", "/locks", "/config", ZnodeRoots.REFUSALS,
-				ZnodeRoots.CONFIG_HISTORY, ReportNode.BUCKETS.get(0))) {
+		for (String root : List.of("/servers", "/services", "/locks", "/config", ZnodeRoots.CONFIG_HISTORY,
+				ReportNode.BUCKETS.get(0))) {
 			await(root).atMost(BOUND.dividedBy(3)).until(() -> application.checkExists().forPath(root) != null);
 		}
 		application.create().forPath("/services/shop");

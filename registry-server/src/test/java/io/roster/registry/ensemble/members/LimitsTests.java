@@ -64,11 +64,11 @@ class LimitsTests {
 					() -> assertThat(api.get(LIMITS).body()).isEqualTo("{\"near\":[],\"unknown\":[],\"usage\":[]}"));
 
 		fill(client, "/roster/reports/0", 79);
-		for (String path : List.of("/servers", "/services/bikes", "/roster/refusals", "/roster/reports/a")) {
+		for (String path : List.of("/servers", "/services/bikes", "/roster/reports/a")) {
 			fill(client, path, 80);
 			awaitText(api, "near", "The names in " + path + " fill 80%");
 		}
-		assertThat(api.json(LIMITS).get("near")).hasSize(4);
+		assertThat(api.json(LIMITS).get("near")).hasSize(3);
 
 		// With the test's client and the server, these are 16 of 20 connections.
 		for (int i = 0; i < 14; i++) {

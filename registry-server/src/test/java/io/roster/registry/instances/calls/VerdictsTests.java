@@ -107,7 +107,7 @@ class VerdictsTests {
 	@Test
 	void aFailingInstanceThatIsNotEjectedMarksTheCall() {
 		report("a", failing("bikes").replace("ejected", "failing"));
-		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.FAILING, 100));
+		assertThat(view().calls()).containsExactly(new CallView("a", "bikes", 1, State.FAILING, 0));
 		assertThat(verdicts()).isEmpty();
 	}
 
@@ -137,14 +137,6 @@ class VerdictsTests {
 		reportOf("a", "h:3", "{'service':'bikes','idle':true,'failed':{'percent':0}}");
 		reportOf("a", "h:4", well("bikes"));
 		assertThat(failures()).containsExactly("bikes 45 [a]");
-	}
-
-	@Test
-	void aReportWithoutASharePointsToTheServiceOnlyIfAllInstancesKeepFailing() {
-		String call = "{'service':'%s','instances':%d,'idle':false,'ejected':[],"
-				+ "'failing':[{'address':'h:2','cause':'FAILURES','reason':'500','forMs':9}]}";
-		report("a", call.formatted("bikes", 1), call.formatted("stock", 2), unreachable("docks"));
-		assertThat(failures()).containsExactly("bikes 100 [a]");
 	}
 
 	@Test

@@ -54,11 +54,7 @@ public final class ReportNode {
 
 	private final CuratorFramework client;
 
-	private final @Nullable String fallback;
-
-	private final Watcher parentWatcher = (event) -> republishIf(event.getType() == EventType.NodeCreated);
-
-	private String parent = this.bucket;
+	private final Watcher bucketWatcher = (event) -> republishIf(event.getType() == EventType.NodeCreated);
 
 	private @Nullable String createdPath;
 
@@ -78,12 +74,9 @@ public final class ReportNode {
 	 * Creates a report node, and registers a listener that writes the report again after
 	 * each reconnect. Nothing is written until {@link #publish} is called.
 	 * @param client the client whose session owns the znode; its namespace is ignored
-	 * @param fallback the parent to use while the buckets are missing or not writable, or
-	 * {@code null} for none
 	 */
-	public ReportNode(CuratorFramework client, @Nullable String fallback) {
+	public ReportNode(CuratorFramework client) {
 		this.client = client.usingNamespace(null);
-		this.fallback = fallback;
 		client.getConnectionStateListenable()
 			.addListener((source, now) -> republishIf(now == ConnectionState.RECONNECTED));
 	}
@@ -119,7 +112,6 @@ public final class ReportNode {
 
 	private synchronized void republishIf(boolean condition) {
 		if (condition) {
-			this.parent = this.bucket;
 			this.writePending = true;
 			write();
 		}
@@ -132,11 +124,9 @@ public final class ReportNode {
 		if (this.state == null || this.session != session()) {
 			return;
 		}
-		String parentPath = this.parent;
 		// Include the session, because the znode of an earlier session may still exist.
-		String path = parentPath + "/" + this.name + "-" + this.session;
-		BackgroundCallback callback = (source, event) -> onWriteResult(parentPath, path,
-				Code.get(event.getResultCode()));
+		String path = this.bucket + "/" + this.name + "-" + this.session;
+		BackgroundCallback callback = (source, event) -> onWriteResult(path, Code.get(event.getResultCode()));
 		try {
 			byte[] data = this.report.get().getBytes(UTF_8);
 			if (path.equals(this.createdPath)) {
@@ -157,26 +147,21 @@ public final class ReportNode {
 		}
 	}
 
-	private synchronized void onWriteResult(String parentPath, String path, Code result) {
+	private synchronized void onWriteResult(String path, Code result) {
 		log.debug("{}: {}", path, result);
 		this.writing = false;
 		if (result == Code.NOAUTH || result == Code.QUOTAEXCEEDED) {
 			retryLater();
-		}
-		boolean isParentUnusable = result == Code.NONODE || result == Code.NOAUTH;
-		if (isParentUnusable && this.fallback != null && parentPath.equals(this.bucket)) {
-			this.parent = this.fallback;
-			this.writePending = true;
 		}
 		try {
 			if (result == Code.NONODE) {
 				if (path.equals(this.createdPath)) {
 					this.createdPath = null;
 				}
-				watchParent(parentPath);
+				watchBucket();
 			}
 			else if (result == Code.NOAUTH) {
-				// An older registry-server makes unknown znodes private.
+				// The ACL of the report may have changed. A new znode gets a usable one.
 				this.client.delete()
 					.inBackground(
 							(source, deleteEvent) -> republishIf(deleteEvent.getResultCode() == Code.OK.intValue()))
@@ -203,11 +188,11 @@ public final class ReportNode {
 		this.createdPath = path;
 	}
 
-	private void watchParent(String missing) throws Exception {
+	private void watchBucket() throws Exception {
 		this.client.checkExists()
-			.usingWatcher(this.parentWatcher)
+			.usingWatcher(this.bucketWatcher)
 			.inBackground((source, existsEvent) -> republishIf(existsEvent.getResultCode() == Code.OK.intValue()))
-			.forPath(missing);
+			.forPath(this.bucket);
 	}
 
 	/**

@@ -47,14 +47,10 @@ class ReportNodeTests {
 
 	@Test
 	@Tag("slow")
-	void aReportMovesToItsBucketWhenRegistryServerIsUpgraded() throws Exception {
-		publish(new ReportNode(this.client, null), "calls");
-		publish(new ReportNode(this.client, "/old"), "values");
-		this.client.create().forPath("/old");
-		awaitReports(List.of("/old"), "values");
+	void aReportWaitsForItsBucket() throws Exception {
+		publish(new ReportNode(this.client), "values");
 		createBuckets();
-		awaitReports(ReportNode.BUCKETS, "calls", "values");
-		awaitReports(List.of("/old"));
+		awaitReports("values");
 	}
 
 	@Test
@@ -69,47 +65,44 @@ class ReportNodeTests {
 		this.operator.client()
 			.create()
 			.forPath("/zookeeper/quota/team/zookeeper_stats", new StatsTrack().getStatsBytes());
-		ReportNode node = new ReportNode(this.client, null);
+		ReportNode node = new ReportNode(this.client);
 		publish(node, "well");
-		awaitReports(ReportNode.BUCKETS, "well");
+		awaitReports("well");
 		publish(node, "sick".repeat(1_000));
-		awaitReports(ReportNode.BUCKETS);
+		awaitReports();
 		publish(node, "cured");
-		awaitReports(ReportNode.BUCKETS, "cured");
+		awaitReports("cured");
 	}
 
 	@Test
 	@Tag("slow")
-	void closedBucketsGetOneAttemptAndTheFallbackGetsTheReport() throws Exception {
+	void closedBucketsGetOneAttempt() throws Exception {
 		for (String bucket : ReportNode.BUCKETS) {
 			this.client.create().withACL(Ids.READ_ACL_UNSAFE).forPath(bucket);
 		}
-		ReportNode node = new ReportNode(this.client, null);
+		ReportNode node = new ReportNode(this.client);
 		AtomicInteger writes = new AtomicInteger();
 		for (int i = 0; i < 3; i++) {
 			node.publish("same", () -> "write " + writes.incrementAndGet(), node.session());
-			awaitReports(ReportNode.BUCKETS);
+			awaitReports();
 		}
 		assertThat(writes).hasValue(1);
-		this.client.create().forPath("/old");
-		publish(new ReportNode(this.client, "/old"), "values");
-		awaitReports(List.of("/old"), "values");
 	}
 
 	@Test
 	@Tag("slow")
 	void aReportThatWasMadeReadOnlyIsReplaced() throws Exception {
 		createBuckets();
-		ReportNode node = new ReportNode(this.client, null);
+		ReportNode node = new ReportNode(this.client);
 		publish(node, "sick");
-		awaitReports(ReportNode.BUCKETS, "sick");
+		awaitReports("sick");
 		for (String bucket : ReportNode.BUCKETS) {
 			for (String name : this.client.getChildren().forPath(bucket)) {
 				this.client.setACL().withACL(Ids.READ_ACL_UNSAFE).forPath(bucket + "/" + name);
 			}
 		}
 		publish(node, "cured");
-		awaitReports(ReportNode.BUCKETS, "cured");
+		awaitReports("cured");
 	}
 
 	private static void publish(ReportNode node, String text) {
@@ -122,12 +115,12 @@ class ReportNodeTests {
 		}
 	}
 
-	private void awaitReports(List<String> parents, String... expected) {
+	private void awaitReports(String... expected) {
 		await().atMost(BOUND).ignoreExceptions().untilAsserted(() -> {
 			List<String> reports = new ArrayList<>();
-			for (String parent : parents) {
-				for (String name : this.client.getChildren().forPath(parent)) {
-					reports.add(new String(this.client.getData().forPath(parent + "/" + name), UTF_8));
+			for (String bucket : ReportNode.BUCKETS) {
+				for (String name : this.client.getChildren().forPath(bucket)) {
+					reports.add(new String(this.client.getData().forPath(bucket + "/" + name), UTF_8));
 				}
 			}
 			assertThat(reports).containsExactlyInAnyOrder(expected);

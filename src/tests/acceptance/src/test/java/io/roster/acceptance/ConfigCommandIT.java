@@ -198,7 +198,7 @@ class ConfigCommandIT {
 	@Test
 	void aListThatHidesTheApplicationsOwnListGetsAWarning() throws Exception {
 		publish("tram", "{'application':'trams','instance':'tram','revision':'0','contexts':['/config/trams'],"
-				+ "'refused':[],'hiddenLists':[{'context':'/config/trams','list':'stops','elements':4}]}");
+				+ "'publicReasons':true,'hiddenLists':[{'context':'/config/trams','list':'stops','elements':4}]}");
 		String warning = "The stored list stops hides 4 elements";
 		InstalledCommand withFile = this.roster.answering("stops: [a, b]");
 		await().atMost(BOUND)
@@ -313,11 +313,11 @@ class ConfigCommandIT {
 	}
 
 	private void publish(String instance, String json) throws Exception {
-		await().atMost(BOUND).until(() -> this.client.checkExists().forPath("/roster/refusals") != null);
+		await().atMost(BOUND).until(() -> this.client.checkExists().forPath("/roster/reports/0") != null);
 		this.client.create()
 			.orSetData()
 			.withMode(CreateMode.EPHEMERAL)
-			.forPath("/roster/refusals/" + instance, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+			.forPath("/roster/reports/0/" + instance, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
 	}
 
 }

@@ -10,12 +10,12 @@ import org.jspecify.annotations.Nullable;
 public sealed interface InstanceReport permits ReportOnCalls, ReportOnConfig {
 
 	/**
-	 * Reads a report of any version. Any application may have written anything, so
-	 * unknown fields are ignored, invalid fields get defaults, and all texts and lists
-	 * are bounded.
+	 * Reads a report. Any application may have written anything, so unknown fields are
+	 * ignored, invalid fields get defaults, and all texts and lists are bounded.
 	 * @param data the data of the znode
 	 * @return a {@link ReportOnCalls} for a JSON object with a {@code calls} array, a
-	 * {@link ReportOnConfig} for any other JSON object, or {@code null} for other data
+	 * {@link ReportOnConfig} for a valid report on configuration, or {@code null} for
+	 * other data
 	 */
 	static @Nullable InstanceReport parse(byte @Nullable [] data) {
 		JsonNode json = ReportJson.parse(data);

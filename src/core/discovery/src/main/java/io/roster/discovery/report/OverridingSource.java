@@ -36,7 +36,7 @@ public final class OverridingSource {
 	 * Replaces a reason that may contain credentials. If it contains a URL, the
 	 * replacement only names the scheme. If it otherwise contains an at sign, a question
 	 * mark, an equals sign, a semicolon or {@code ://}, the replacement is a generic
-	 * text. Starters up to 0.1.0-preview.4 report the whole name of the source.
+	 * text.
 	 * @param reason the reason that an instance reports for an overridden value
 	 * @return the replacement, or the given reason if it is harmless
 	 */

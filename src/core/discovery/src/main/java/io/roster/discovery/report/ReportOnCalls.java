@@ -120,22 +120,9 @@ public record ReportOnCalls(String application, String instance, List<Service> c
 				.stream()
 				.map(FaultyInstance::read)
 				.toList();
-			return new Service(readText(json, "service"), instances, json.path("idle").asBoolean(false),
-					readFailures(json, instances), ejected, failing);
-		}
-
-		private static @Nullable Failures readFailures(JsonNode json, int instances) {
-			if (json.path("failed").isObject()) {
-				return Failures.read(json.path("failed"));
-			}
-			// 0.1.0-preview.4 reports no share. Ejections alone may stem from a single
-			// event.
-			JsonNode failing = json.path("failing");
-			if (failing.isEmpty() || failing.size() + json.path("ejected").size() < instances) {
-				return null;
-			}
-			FaultyInstance first = FaultyInstance.read(failing.path(0));
-			return new Failures(100, first.reason(), first.forMs());
+			Failures failed = json.path("failed").isObject() ? Failures.read(json.path("failed")) : null;
+			return new Service(readText(json, "service"), instances, json.path("idle").asBoolean(false), failed,
+					ejected, failing);
 		}
 
 	}

@@ -3,7 +3,6 @@ package io.roster.discovery.report;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.regex.Pattern;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -15,19 +14,17 @@ import org.jspecify.annotations.Nullable;
  * The report of an instance on how it applies the stored configuration. Every viewer can
  * read the reasons, so they must not contain secrets.
  *
- * @param application the name of the application, or {@code null} for versions up to
- * 0.1.0-preview.2, which only report refused values
+ * @param application the name of the application
  * @param instance the human-readable name of the instance
- * @param revision the version up to which the instance has read all values, or a negative
- * number if the report has no valid revision
+ * @param revision the version up to which the instance has read all values
  * @param contexts the configuration paths that the instance imports
  * @param refused the values that the instance refuses
  * @param notes notes on how the instance handles other values
  * @param hiddenLists the application's own lists that are hidden by stored lists
  * @param complete whether the instance uses all values that the report does not mention
  */
-public record ReportOnConfig(@Nullable String application, @Nullable String instance, long revision,
-		List<String> contexts, List<Refused> refused, List<Note> notes, List<HiddenList> hiddenLists,
+public record ReportOnConfig(String application, @Nullable String instance, long revision, List<String> contexts,
+		List<Refused> refused, List<Note> notes, List<HiddenList> hiddenLists,
 		boolean complete) implements InstanceReport {
 
 	/**
@@ -36,16 +33,6 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	public static final int MAX_ENTRIES = 100;
 
 	private static final int MAX_TEXT_LENGTH = 500;
-
-	/**
-	 * Matches the reasons that 0.1.0-preview.3 generates itself. These are safe to show
-	 * because that version only quotes stored values, unlike the versions that report no
-	 * revision.
-	 */
-	private static final Pattern KNOWN_SAFE_REASONS = Pattern
-		.compile("(its value|'[^']*') is not (true or false|a whole number of the type \\w+"
-				+ "|a (number such as 2.5|duration such as 30s|size such as 10MB))"
-				+ "|it goes with \\S+, which is refused|it cannot be decrypted|the application has no such property");
 
 	@Override
 	public String toJson() {
@@ -65,25 +52,29 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 	}
 
 	/**
-	 * Reads a report of any version, with up to {@link #MAX_ENTRIES} entries per list.
-	 * Skips incomplete entries, and replaces reasons that may contain secrets. The report
-	 * only counts as complete if its {@code evidence} flag is set, its {@code truncated}
-	 * flag is not, and its revision, refused values and notes could all be read.
+	 * Reads a report, with up to {@link #MAX_ENTRIES} entries per list. Skips incomplete
+	 * entries. The report only counts as complete if its {@code truncated} flag is not
+	 * set, and its refused values and notes could all be read.
+	 * @return the report, or {@code null} if it lacks its application, its revision or
+	 * the flag {@code publicReasons}. Without this flag, the reasons may contain
+	 * passwords
 	 */
-	static ReportOnConfig read(JsonNode json) {
+	static @Nullable ReportOnConfig read(JsonNode json) {
+		String application = readText(json.path("application"));
 		long revision = readRevision(json.path("revision"));
+		if (application == null || revision < 0 || !json.path("publicReasons").asBoolean(false)) {
+			return null;
+		}
 		List<String> contexts = elements(json.path("contexts")).stream()
 			.map((context) -> String.valueOf(readText(context)))
 			.toList();
-		List<Refused> refused = readRefused(json);
+		List<Refused> refused = readRefused(json.path("refused"));
 		List<Note> notes = readNotes(json.path("notes"));
-		boolean isFullyParsed = revision >= 0 && hasSize(json.path("refused"), refused.size())
+		boolean isFullyParsed = hasSize(json.path("refused"), refused.size())
 				&& hasSize(json.path("notes"), notes.size());
-		// Earlier starters also omit values whose use is unknown to them.
-		boolean complete = isFullyParsed && json.path("evidence").asBoolean(false)
-				&& !json.path("truncated").asBoolean(false);
-		return new ReportOnConfig(readText(json.path("application")), readText(json.path("instance")), revision,
-				contexts, refused, notes, readHiddenLists(json.path("hiddenLists")), complete);
+		boolean complete = isFullyParsed && !json.path("truncated").asBoolean(false);
+		return new ReportOnConfig(application, readText(json.path("instance")), revision, contexts, refused, notes,
+				readHiddenLists(json.path("hiddenLists")), complete);
 	}
 
 	private static long readRevision(JsonNode json) {
@@ -105,26 +96,17 @@ public record ReportOnConfig(@Nullable String application, @Nullable String inst
 		}
 	}
 
-	private static List<Refused> readRefused(JsonNode report) {
+	private static List<Refused> readRefused(JsonNode json) {
 		List<Refused> refused = new ArrayList<>();
-		for (JsonNode each : elementsOfArray(report.path("refused"))) {
+		for (JsonNode each : elementsOfArray(json)) {
 			String context = readText(each.path("context"));
 			String property = readText(each.path("property"));
 			String reason = readText(each.path("reason"));
 			if (context != null && property != null) {
-				String safeReason = isPublic(reason, report) ? reason : "see the application's log";
-				refused.add(new Refused(context, property, safeReason));
+				refused.add(new Refused(context, property, reason));
 			}
 		}
 		return List.copyOf(refused);
-	}
-
-	private static boolean isPublic(@Nullable String reason, JsonNode report) {
-		if (report.path("publicReasons").asBoolean(false)) {
-			return true;
-		}
-		// Earlier starters report exception messages, which may contain a password.
-		return reason != null && report.has("revision") && KNOWN_SAFE_REASONS.matcher(reason).matches();
 	}
 
 	private void writeNotes(ArrayNode json) {

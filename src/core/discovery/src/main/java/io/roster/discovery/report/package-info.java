@@ -1,7 +1,6 @@
 /**
  * The formats of the reports that the starter writes and registry-server reads. Only this
- * package knows the names of their fields, and how earlier versions differ. Begin with
- * {@code InstanceReport}.
+ * package knows the names of their fields. Begin with {@code InstanceReport}.
  */
 @NullMarked
 package io.roster.discovery.report;

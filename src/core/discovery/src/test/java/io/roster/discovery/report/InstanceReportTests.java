@@ -50,8 +50,16 @@ class InstanceReportTests {
 	@Test
 	void acceptsFieldsAndKindsOfLaterVersions() {
 		ReportOnConfig report = (ReportOnConfig) parse(
-				"{'new':1,'notes':[{'context':'c','property':'p','kind':'new'}]}");
+				"{'application':'a','revision':'1','publicReasons':true,'new':1,'notes':[{'context':'c','property':'p','kind':'new'}]}");
 		assertThat(requireNonNull(report).notes()).containsExactly(new Note("c", "p", Kind.UNKNOWN, null));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "{'application':'a','revision':'1'}",
+			"{'application':'a','revision':'1','publicReasons':false}", "{'revision':'1','publicReasons':true}",
+			"{'application':'a','revision':'soon','publicReasons':true}" })
+	void ignoresAReportOnConfigurationWithoutARequiredField(String json) {
+		assertThat(parse(json)).isNull();
 	}
 
 	@ParameterizedTest

@@ -123,7 +123,7 @@ class ConfigLossTests {
 		this.ensemble.start(1, true);
 		this.ensemble.awaitQuorum(BOUND);
 		this.operator = connect();
-		this.operator.client().create().creatingParentsIfNeeded().forPath("/roster/refusals");
+		ConfigOperator.createBuckets(this.operator.client());
 	}
 
 	private ConfigOperator connect() {

@@ -5,8 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
+import io.roster.discovery.ReportNode;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
@@ -28,14 +30,12 @@ import static org.awaitility.Awaitility.await;
  */
 record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String application, boolean records) {
 
-	private static final String REPORTS = "/roster/refusals";
-
 	ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String application) {
 		this(ensemble, client, application, false);
 	}
 
 	ConfigurableApplicationContext run(Class<?> beans, String... own) throws Exception {
-		this.client.create().orSetData().creatingParentsIfNeeded().forPath(REPORTS, new byte[0]);
+		createBuckets(this.client);
 		SpringApplication started = TestApplication.application(this.ensemble,
 				Stream.concat(Stream.of(own), Stream.of(TestApplication.NO_SERVER, "spring.cloud.config.enabled=false"))
 					.toArray(String[]::new));
@@ -102,18 +102,36 @@ record ConfigOperator(LocalEnsemble ensemble, CuratorFramework client, String ap
 	}
 
 	JsonNode report() throws Exception {
-		for (String name : this.client.getChildren().forPath(REPORTS)) {
-			try {
-				JsonNode report = JsonMapper.shared().readTree(this.client.getData().forPath(REPORTS + "/" + name));
-				if (report.path("application").asString().equals(this.application)) {
-					return report;
+		return reports(this.client).values()
+			.stream()
+			.filter((report) -> report.path("application").asString().equals(this.application))
+			.findFirst()
+			.orElse(JsonMapper.shared().missingNode());
+	}
+
+	/** Creates the parents of the reports, as registry-server does. */
+	static void createBuckets(CuratorFramework client) throws Exception {
+		for (String bucket : ReportNode.BUCKETS) {
+			client.checkExists().creatingParentsIfNeeded().forPath(bucket + "/any");
+		}
+	}
+
+	/** Returns the reports on configuration of all applications, by path. */
+	static Map<String, JsonNode> reports(CuratorFramework client) throws Exception {
+		Map<String, JsonNode> reports = new TreeMap<>();
+		for (String bucket : ReportNode.BUCKETS) {
+			for (String name : client.getChildren().forPath(bucket)) {
+				String path = bucket + "/" + name;
+				try {
+					reports.put(path, JsonMapper.shared().readTree(client.getData().forPath(path)));
+				}
+				catch (KeeperException.NoNodeException ex) {
+					// Its instance has just stopped.
 				}
 			}
-			catch (KeeperException.NoNodeException ex) {
-				// Its instance has just stopped.
-			}
 		}
-		return JsonMapper.shared().missingNode();
+		reports.values().removeIf((report) -> report.has("calls"));
+		return reports;
 	}
 
 }

@@ -5,9 +5,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
 import io.roster.coordination.Coordination;
+import io.roster.discovery.ReportNode;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import jakarta.validation.constraints.Min;
@@ -24,7 +26,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.SpringApplication;
@@ -52,8 +53,6 @@ import static org.junit.jupiter.api.Assertions.assertTimeout;
 @Tag("slow")
 class ConfigRefusalTests {
 
-	private static final String PARENT = "/roster/refusals";
-
 	private static LocalEnsemble ensemble;
 
 	private static CuratorFramework operator;
@@ -72,8 +71,8 @@ class ConfigRefusalTests {
 	}
 
 	@AfterEach
-	void deleteParent() throws Exception {
-		operator.delete().quietly().forPath(PARENT);
+	void deleteBuckets() throws Exception {
+		operator.delete().quietly().deletingChildrenIfNeeded().forPath(ReportNode.ROOT);
 	}
 
 	@ParameterizedTest
@@ -201,20 +200,20 @@ class ConfigRefusalTests {
 			.hasMessageContainingAll("and 595 more", "no negative price"));
 	}
 
-	/** registry-server creates the parent, maybe after the application has started. */
+	/** registry-server creates the buckets, maybe after the application has started. */
 	@Test
 	void refusalsAreStoredInTheEnsembleWhileTheInstanceRuns() throws Exception {
 		write("published", "ride.price", "3,20");
 		try (ConfigurableApplicationContext context = run("published")) {
-			assertThat(operator.checkExists().forPath(PARENT)).isNull();
-			operator.create().creatingParentsIfNeeded().forPath(PARENT, new byte[0]);
+			assertThat(operator.checkExists().forPath(ReportNode.ROOT)).isNull();
+			ConfigOperator.createBuckets(operator);
 			String refused = """
 					[{"context":"/config/published","property":"ride.price",\
 					"reason":"'3,20' is not a number such as 2.5"}]""";
 			await().untilAsserted(() -> assertThat(refusals()).containsExactly(refused));
-			List<String> ofFirstSession = operator.getChildren().forPath(PARENT);
+			Set<String> ofFirstSession = ConfigOperator.reports(operator).keySet();
 			ensemble.closeSession(context.getBean(Coordination.class).sessionId().orElseThrow());
-			await().until(() -> !operator.getChildren().forPath(PARENT).equals(ofFirstSession));
+			await().until(() -> !ConfigOperator.reports(operator).keySet().equals(ofFirstSession));
 			await().untilAsserted(() -> assertThat(refusals()).containsExactly(refused));
 			write("published", "ride.price", "3.20");
 			await().untilAsserted(() -> assertThat(refusals()).containsExactly("[]"));
@@ -224,7 +223,9 @@ class ConfigRefusalTests {
 
 	@Test
 	void anApplicationThatMayNotPublishItsRefusalsTakesAllOtherChanges(CapturedOutput output) throws Exception {
-		operator.create().creatingParentsIfNeeded().withACL(Ids.READ_ACL_UNSAFE).forPath(PARENT, new byte[0]);
+		for (String bucket : ReportNode.BUCKETS) {
+			operator.create().creatingParentsIfNeeded().withACL(Ids.READ_ACL_UNSAFE).forPath(bucket);
+		}
 		write("silent", "ride.price", "3,20");
 		try (ConfigurableApplicationContext context = run("silent")) {
 			write("silent", "ride.seats", "0");
@@ -232,18 +233,15 @@ class ConfigRefusalTests {
 			awaitState(context, "new 2.50 4 PT5M RED [Zoo, Park] {} 1.10 [A] 300 300 7");
 			assertThat(refusals()).isEmpty();
 		}
-		assertThat(output).doesNotContain("NoAuth", PARENT);
+		assertThat(output).doesNotContain("NoAuth", ReportNode.ROOT);
 	}
 
 	private static List<String> refusals() throws Exception {
-		List<String> refusals = new ArrayList<>();
-		for (String name : operator.getChildren().forPath(PARENT)) {
-			refusals.add(JsonMapper.shared()
-				.readTree(operator.getData().forPath(PARENT + "/" + name))
-				.path("refused")
-				.toString());
-		}
-		return refusals;
+		return ConfigOperator.reports(operator)
+			.values()
+			.stream()
+			.map((report) -> report.path("refused").toString())
+			.toList();
 	}
 
 	private static void write(String application, String property, String value) throws Exception {

@@ -84,7 +84,7 @@ class ConfigShapesTests {
 		ensemble = LocalEnsemble.start(1);
 		client = CuratorFrameworkFactory.newClient(ensemble.connectString(), new RetryOneTime(100));
 		client.start();
-		client.create().creatingParentsIfNeeded().forPath(PeerReports.FALLBACK_PARENT);
+		ConfigOperator.createBuckets(client);
 	}
 
 	@AfterAll

@@ -69,7 +69,7 @@ class ConfigSnapshotTests {
 		this.withFile = "roster.config.snapshot-file=" + this.file;
 		this.client.start();
 		this.operator.write("price.cents=275", "database.url=production");
-		this.client.create().creatingParentsIfNeeded().forPath("/roster/refusals");
+		ConfigOperator.createBuckets(this.client);
 	}
 
 	@AfterEach

@@ -187,7 +187,7 @@ class FindingsIT {
 		this.scene.writeReport(8020,
 				"""
 						{"application":"billing","instance":"127.0.0.1:8020","revision":"1","contexts":["/config/billing"],
-						"refused":[],"notes":[{"context":"/config/billing","property":"db.url","kind":"restart","reason":"%s"}]}"""
+						"publicReasons":true,"notes":[{"context":"/config/billing","property":"db.url","kind":"restart","reason":"%s"}]}"""
 					.formatted(Note.MISSED_AT_START));
 		try {
 			assertRow("missed", "billing: 1 instance has started without stored values… Restart 127.0.0.1:8020.");

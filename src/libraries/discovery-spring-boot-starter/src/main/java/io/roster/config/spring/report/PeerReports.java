@@ -21,9 +21,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class PeerReports {
 
-	/** The parent of all reports if registry-server is too old to support buckets. */
-	public static final String FALLBACK_PARENT = "/roster/refusals";
-
 	private static final Logger log = LoggerFactory.getLogger(PeerReports.class);
 
 	private static final int TIMEOUT_SECONDS = 30;
@@ -44,7 +41,7 @@ public final class PeerReports {
 			return List.of();
 		}
 		try {
-			List<ReportOnConfig> reports = new ArrayList<>(readBelow(FALLBACK_PARENT, application));
+			List<ReportOnConfig> reports = new ArrayList<>();
 			for (String bucket : ReportNode.BUCKETS) {
 				reports.addAll(readBelow(bucket, application));
 			}

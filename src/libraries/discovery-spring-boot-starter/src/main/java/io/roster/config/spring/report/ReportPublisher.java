@@ -37,7 +37,7 @@ public final class ReportPublisher {
 	public ReportPublisher(ConfigurableApplicationContext owner, CuratorFramework client) {
 		this.owner = owner;
 		this.connectString = client.getZookeeperClient().getCurrentConnectionString();
-		this.node = new ReportNode(client, PeerReports.FALLBACK_PARENT);
+		this.node = new ReportNode(client);
 	}
 
 	/**

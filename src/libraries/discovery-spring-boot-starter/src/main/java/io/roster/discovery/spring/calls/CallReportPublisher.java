@@ -56,7 +56,7 @@ final class CallReportPublisher implements SmartInitializingSingleton, AutoClose
 		this.reserves = reserves;
 		this.coordination = coordination;
 		this.caller = caller;
-		this.node = new ReportNode(coordination.client(), null);
+		this.node = new ReportNode(coordination.client());
 	}
 
 	@Override
