@@ -153,7 +153,7 @@ class ConsulPeerSync implements AutoCloseable {
 	 */
 	private void sync(ConsulPeer agent) {
 		boolean stale = this.directory.stale();
-		boolean responsible = this.replicas.isResponsibleFor(TASK, List.of(TASK));
+		boolean responsible = this.replicas.isResponsibleFor(List.of(TASK));
 		if (responsible) {
 			this.roundsNotResponsible = 0;
 		}

@@ -22,11 +22,7 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 class LockServiceLimitsReader implements LockServiceLimits {
 
-	/**
-	 * An older lock service ignores {@code usage} and lists the locks, so the list is
-	 * limited.
-	 */
-	private static final String PATH = "/locks?usage&limit=1";
+	private static final String PATH = "/locks?usage";
 
 	/**
 	 * Short, so that a lock service that hangs does not hide the other limits.

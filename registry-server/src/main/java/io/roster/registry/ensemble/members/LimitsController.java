@@ -73,7 +73,7 @@ class LimitsController {
 	private void checkLockService(@Nullable String authorization, List<LimitUsage> near, Set<String> unknown) {
 		List<LimitUsage> reported = this.lockService.near(authorization).orElse(null);
 		if (reported == null) {
-			unknown.add("the limits of the lock service (it does not answer, or has an older version)");
+			unknown.add("the limits of the lock service (it does not answer)");
 			return;
 		}
 		for (LimitUsage usage : reported) {

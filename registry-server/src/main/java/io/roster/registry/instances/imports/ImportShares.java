@@ -73,7 +73,7 @@ final class ImportShares {
 		if (offers.stream().noneMatch(this.lastSeenNanosByOffer::containsKey)) {
 			offers.add(sourceOf(registry));
 		}
-		return this.replicas.isResponsibleFor("import " + registry.scopeOf(service), offers);
+		return this.replicas.isResponsibleFor(offers);
 	}
 
 	/**

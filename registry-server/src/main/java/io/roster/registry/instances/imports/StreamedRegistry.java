@@ -152,11 +152,6 @@ final class StreamedRegistry implements RemoteRegistry {
 		 */
 		private boolean complete;
 
-		/**
-		 * The number of consecutive heartbeats that were not stale.
-		 */
-		private long currentHeartbeats;
-
 		private final StreamSilence silence = new StreamSilence(System::nanoTime);
 
 		private volatile Flow.@Nullable Subscription subscription;
@@ -233,10 +228,7 @@ final class StreamedRegistry implements RemoteRegistry {
 					setStale(reason);
 				}
 				if (eventName.equals("heartbeat")) {
-					this.currentHeartbeats = stale ? 0 : this.currentHeartbeats + 1;
-					// Servers up to 0.1.0-preview.3 lack the field. They send one
-					// heartbeat before the snapshots, and others only while idle.
-					this.complete |= data.path("complete").asBoolean(this.currentHeartbeats > 1);
+					this.complete |= data.path("complete").asBoolean(false);
 				}
 				String service = data.path("name").asString("");
 				if (!service.isEmpty() && StreamedRegistry.this.registry.importsService(service)) {

@@ -24,8 +24,7 @@ public record ReplicaData(String process, Set<String> offers, CheckReport checks
 
 	/**
 	 * Parses the data of a znode.
-	 * @return the data, or {@code null} if the data is invalid or empty. Replicas up to
-	 * 0.1.0-preview.8 leave it empty
+	 * @return the data, or {@code null} if the data is invalid or empty
 	 */
 	static @Nullable ReplicaData read(byte @Nullable [] data) {
 		if (data == null || data.length == 0) {

@@ -85,13 +85,12 @@ public final class ReplicaMembership implements AutoCloseable {
 	/**
 	 * Returns whether this replica is responsible for a task that needs settings, such as
 	 * an import. Only a replica that {@linkplain #offer offers} the task qualifies.
-	 * @param task the name by which older replicas assign the task
 	 * @param offers the offers that qualify a replica, the best first. An offer counts
 	 * only if no replica makes a better one. The first offer also identifies the task
 	 * @return {@code true} if the task is assigned to this replica
 	 */
-	public boolean isResponsibleFor(String task, List<String> offers) {
-		String assignee = shares().assigneeOf(task, offers);
+	public boolean isResponsibleFor(List<String> offers) {
+		String assignee = shares().assigneeOf(offers);
 		return assignee != null && this.znode.isOwn(assignee) && isConnected();
 	}
 
@@ -114,8 +113,8 @@ public final class ReplicaMembership implements AutoCloseable {
 
 	/**
 	 * Returns whether {@link #offers()} is complete and current.
-	 * @return {@code false} without a connection to ZooKeeper, and beside an older
-	 * replica
+	 * @return {@code false} without a connection to ZooKeeper, and beside a replica whose
+	 * data is unreadable
 	 */
 	public boolean knowsAllOffers() {
 		return isConnected() && shares().replicas().stream().allMatch((replica) -> replica.data() != null);

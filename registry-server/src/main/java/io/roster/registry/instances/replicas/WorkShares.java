@@ -11,9 +11,7 @@ import org.jspecify.annotations.Nullable;
  * whose name yields the highest hash in combination with the name of the task. When a
  * replica stops, the others take over its tasks, and no other assignment changes.
  * <p>
- * Replicas up to 0.1.0-preview.8 publish no data and read none. They perform exactly the
- * tasks for which they have the highest hash of all replicas, so these tasks are always
- * left to them.
+ * All replicas must compute the same hash, also during a rolling upgrade.
  *
  * @param replicas all replicas
  */
@@ -47,14 +45,10 @@ public record WorkShares(List<Replica> replicas) {
 
 	/**
 	 * Returns the name of the replica that performs a task that needs settings, or
-	 * {@code null} if no replica qualifies or the task is left to an older replica.
-	 * @see ReplicaMembership#isResponsibleFor(String, List)
+	 * {@code null} if no replica qualifies.
+	 * @see ReplicaMembership#isResponsibleFor(List)
 	 */
-	@Nullable String assigneeOf(String task, List<String> offers) {
-		Replica highest = select(task, (any) -> true);
-		if (highest == null || highest.data() == null) {
-			return null;
-		}
+	@Nullable String assigneeOf(List<String> offers) {
 		for (String offer : offers) {
 			Replica assigned = select(offers.get(0), (replica) -> replica.offers(offer));
 			if (assigned != null) {
@@ -97,7 +91,7 @@ public record WorkShares(List<Replica> replicas) {
 	 * A replica of registry-server.
 	 *
 	 * @param name the name of its znode
-	 * @param data the data of its znode, or {@code null} for an older replica
+	 * @param data the data of its znode, or {@code null} if the data is unreadable
 	 */
 	public record Replica(String name, @Nullable ReplicaData data) {
 

@@ -68,8 +68,8 @@ class ConsoleLocksTests {
 
 	private final ExecutorService threads = Executors.newCachedThreadPool();
 
-	/** The answer to a request for the limits. An older lock service lists its locks. */
-	private volatile String usage = SOME;
+	/** The answer to a request for the limits. */
+	private volatile String usage = "{}";
 
 	@SuppressWarnings("NullAway.Init")
 	private HttpServer lockService;

@@ -110,8 +110,8 @@ class DiagnosisTests {
 	@Test
 	void aMemberBehindAFirewallGetsItsRoleFromItsReport() {
 		EnsembleView view = view(status("follower silent silent"),
-				Map.of(2, new MemberReport(Role.LEADER, EPOCH, null, null), 3,
-						new MemberReport(Role.FOLLOWER, EPOCH, null, null)),
+				Map.of(2, new MemberReport(Role.LEADER, EPOCH, null, Map.of()), 3,
+						new MemberReport(Role.FOLLOWER, EPOCH, null, Map.of())),
 				CONNECTED);
 		assertThat(view.members()).extracting(MemberView::role).containsExactly("follower", "leader", "follower");
 		assertThat(view.findings()).extracting(EnsembleFinding::severity).containsExactly("notice", "notice");
@@ -120,15 +120,15 @@ class DiagnosisTests {
 	@Test
 	void theReportOfAnEarlierLeaderOrOfAStoppedMemberDoesNotCount() {
 		EnsembleView view = view(status("follower silent down"),
-				Map.of(2, new MemberReport(Role.LEADER, EPOCH - 1, null, null), 3,
-						new MemberReport(Role.FOLLOWER, EPOCH, null, null)),
+				Map.of(2, new MemberReport(Role.LEADER, EPOCH - 1, null, Map.of()), 3,
+						new MemberReport(Role.FOLLOWER, EPOCH, null, Map.of())),
 				CONNECTED);
 		assertThat(view.members()).extracting(MemberView::state).containsExactly("serving", "unknown", "down");
 	}
 
 	@Test
 	void aDiskIsNamedBeforeItIsFull() {
-		MemberReport report = new MemberReport(Role.FOLLOWER, EPOCH, new LowDisk("/var/$lib", 12), null);
+		MemberReport report = new MemberReport(Role.FOLLOWER, EPOCH, new LowDisk("/var/$lib", 12), Map.of());
 		assertThat(view(status("leader follower follower"), Map.of(3, report), CONNECTED).findings())
 			.extracting(EnsembleFinding::detail)
 			.containsExactly("ZooKeeper member zk3:2181 has only 12 MB free on the disk of /var/$lib.");

@@ -26,8 +26,8 @@ class MemberReportsTests {
 			MemberReports read = reports(reader);
 			try (Coordination writer = Coordination.connect(ensemble.connectString(), BOUND)) {
 				MemberReports written = reports(writer);
-				publish(new MemberReport(Role.FOLLOWER, 1L, null, null), written, read);
-				publish(new MemberReport(Role.LEADER, 2L, new LowDisk("/data", 7), null), written, read);
+				publish(new MemberReport(Role.FOLLOWER, 1L, null, Map.of()), written, read);
+				publish(new MemberReport(Role.LEADER, 2L, new LowDisk("/data", 7), Map.of()), written, read);
 				publish(new MemberReport(Role.LEADER, 2L, null, Map.of(3, 2883)), written, read);
 				assertThat(read.readDuringOutage(2, 3)).contains(new MemberReport(null, null, null, Map.of(3, 2883)));
 				assertThat(read.readDuringOutage(2, 1)).isEmpty();

@@ -24,9 +24,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Plays the health checks of several replicas in simulated time, with the real
- * {@link StepAsideRule} and {@link WorkShares}. An older replica has the rule of
- * 0.1.0-preview.8: it publishes nothing, and checks what has its highest hash. Times are
- * in milliseconds.
+ * {@link StepAsideRule} and {@link WorkShares}. Times are in milliseconds.
  */
 final class CheckSimulation {
 
@@ -65,7 +63,11 @@ final class CheckSimulation {
 
 	private int writes;
 
-	CheckSimulation(long seed, int instances, int replicas, int olderReplicas, Network network) {
+	CheckSimulation(long seed, int instances, int replicas, Network network) {
+		this(seed, instances, replicas, network, true);
+	}
+
+	private CheckSimulation(long seed, int instances, int replicas, Network network, boolean runsRounds) {
 		this.seed = seed;
 		this.network = network;
 		this.lags = new Random(seed);
@@ -73,17 +75,22 @@ final class CheckSimulation {
 		Random names = new Random(seed);
 		for (int number = 0; number < replicas; number++) {
 			String name = new UUID(names.nextLong(), names.nextLong()).toString();
-			SimulatedReplica replica = new SimulatedReplica(number, name, number >= replicas - olderReplicas);
+			SimulatedReplica replica = new SimulatedReplica(number, name);
 			this.replicas.add(replica);
 			IntStream.range(0, instances)
 				.forEach((instance) -> after(random.nextInt(INTERVAL), () -> replica.check(instance)));
 			int firstRound = random.nextInt(INTERVAL);
-			if (!replica.isOlder) {
+			if (runsRounds) {
 				after(firstRound, replica::runRound);
 			}
 		}
 		this.sharesByHash = new WorkShares(this.replicas.stream().map((each) -> new Replica(each.name, null)).toList());
 		this.shares = readZnodes();
+	}
+
+	/** Creates a simulation for comparison, in which no replica ever steps aside. */
+	static CheckSimulation withoutTheRule(long seed, int instances, int replicas, Network network) {
+		return new CheckSimulation(seed, instances, replicas, network, false);
 	}
 
 	private WorkShares readZnodes() {
@@ -180,8 +187,6 @@ final class CheckSimulation {
 
 		private final String name;
 
-		private final boolean isOlder;
-
 		private final StepAsideRule rule = new StepAsideRule();
 
 		private final Set<String> callsInProgress = new HashSet<>();
@@ -194,10 +199,9 @@ final class CheckSimulation {
 
 		private long disconnectedUntil;
 
-		SimulatedReplica(int number, String name, boolean isOlder) {
+		SimulatedReplica(int number, String name) {
 			this.number = number;
 			this.name = name;
-			this.isOlder = isOlder;
 		}
 
 		boolean owns(int instance) {
@@ -205,12 +209,11 @@ final class CheckSimulation {
 		}
 
 		CheckDuty dutyFor(int instance) {
-			WorkShares known = this.isOlder ? CheckSimulation.this.sharesByHash : CheckSimulation.this.shares;
-			return known.dutyFor("rest-" + instance, this.name::equals);
+			return CheckSimulation.this.shares.dutyFor("rest-" + instance, this.name::equals);
 		}
 
 		private Replica znode() {
-			return new Replica(this.name, this.isOlder ? null : new ReplicaData(this.name, Set.of(), this.published));
+			return new Replica(this.name, new ReplicaData(this.name, Set.of(), this.published));
 		}
 
 		void check(int instance) {
@@ -250,7 +253,7 @@ final class CheckSimulation {
 			after(StepAsideRule.ROUND.toMillis(), this::runRound);
 			boolean isConnected = CheckSimulation.this.now >= this.disconnectedUntil;
 			List<CheckReport> others = CheckSimulation.this.replicas.stream()
-				.filter((other) -> isConnected && other.number != this.number && !other.isOlder)
+				.filter((other) -> isConnected && other.number != this.number)
 				.map((other) -> other.published)
 				.toList();
 			this.rule.beginRound(others, nanos()).forEach(this::tryAddress);

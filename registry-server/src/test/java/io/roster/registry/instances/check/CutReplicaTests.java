@@ -138,8 +138,8 @@ class CutReplicaTests {
 	}
 
 	@Test
-	void besideOnlyAnOlderReplicaTheFirstDecidesAgain() throws Exception {
-		JoinedReplica.joinAsOlderReplica(this.first.replica.coordination);
+	void besideOnlyAReplicaWithUnreadableDataTheFirstDecidesAgain() throws Exception {
+		JoinedReplica.joinWithUnreadableData(this.first.replica.coordination);
 		await().atMost(BOUND).until(() -> !this.first.replicas.knowsAllOffers());
 		this.first.cutOff.add("a");
 		register(100, "a");

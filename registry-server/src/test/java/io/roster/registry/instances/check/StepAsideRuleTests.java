@@ -15,8 +15,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs the rule beside the rule of 0.1.0-preview.8, in a {@link CheckSimulation}.
- * {@code -Dsimulation.histories} sets the number of seeds.
+ * Runs the rule in a {@link CheckSimulation}. {@code -Dsimulation.histories} sets the
+ * number of seeds.
  */
 class StepAsideRuleTests {
 
@@ -36,15 +36,15 @@ class StepAsideRuleTests {
 	@ParameterizedTest
 	@Tag("slow")
 	@MethodSource("seeds")
-	void onASoundNetworkEachResultAndEachTimeIsThatOfPreview8(long seed) {
+	void onASoundNetworkTheRuleChangesNoResultAndNoTime(long seed) {
 		Network network = sickInstancesAndDeadRacks(seed);
 		int replicas = 2 + (int) (seed % 2);
-		CheckSimulation today = new CheckSimulation(seed, INSTANCES, replicas, 0, network).runUntil(10 * MINUTE);
-		CheckSimulation preview8 = new CheckSimulation(seed, INSTANCES, replicas, replicas, network)
+		CheckSimulation simulation = new CheckSimulation(seed, INSTANCES, replicas, network).runUntil(10 * MINUTE);
+		CheckSimulation withoutRule = CheckSimulation.withoutTheRule(seed, INSTANCES, replicas, network)
 			.runUntil(10 * MINUTE);
-		assertThat(today.storedResults()).hasSizeGreaterThan(INSTANCES).isEqualTo(preview8.storedResults());
-		assertThat(today.everAside()).isEmpty();
-		assertThat(today.sampleCalls()).isPositive();
+		assertThat(simulation.storedResults()).hasSizeGreaterThan(INSTANCES).isEqualTo(withoutRule.storedResults());
+		assertThat(simulation.everAside()).isEmpty();
+		assertThat(simulation.sampleCalls()).isPositive();
 	}
 
 	/** Each kind of trouble is the same for every caller. */
@@ -70,15 +70,15 @@ class StepAsideRuleTests {
 			boolean isDead = instance == 7 && time >= 2 * MINUTE;
 			return (isCut || isDead) ? fault : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 3, 0, network);
-		assertThat(today.runUntil(MINUTE + 10 * SECOND).aside()).containsExactly(0);
-		assertThat(today.runUntil(MINUTE + 10 * SECOND + TWO_INTERVALS).down()).isEmpty();
-		assertThat(today.runUntil(3 * MINUTE - SECOND).down()).containsExactly(7);
-		assertThat(today.runUntil(3 * MINUTE + 5 * SECOND).aside()).isEmpty();
-		assertThat(today.runUntil(4 * MINUTE).down()).containsExactly(7);
-		assertThat(today.everAside()).containsExactly(0);
-		CheckSimulation preview8 = new CheckSimulation(seed, INSTANCES, 3, 3, network).runUntil(2 * MINUTE);
-		assertThat(preview8.down()).hasSizeGreaterThan(INSTANCES / 6);
+		CheckSimulation simulation = new CheckSimulation(seed, INSTANCES, 3, network);
+		assertThat(simulation.runUntil(MINUTE + 10 * SECOND).aside()).containsExactly(0);
+		assertThat(simulation.runUntil(MINUTE + 10 * SECOND + TWO_INTERVALS).down()).isEmpty();
+		assertThat(simulation.runUntil(3 * MINUTE - SECOND).down()).containsExactly(7);
+		assertThat(simulation.runUntil(3 * MINUTE + 5 * SECOND).aside()).isEmpty();
+		assertThat(simulation.runUntil(4 * MINUTE).down()).containsExactly(7);
+		assertThat(simulation.everAside()).containsExactly(0);
+		CheckSimulation withoutRule = CheckSimulation.withoutTheRule(seed, INSTANCES, 3, network).runUntil(2 * MINUTE);
+		assertThat(withoutRule.down()).hasSizeGreaterThan(INSTANCES / 6);
 	}
 
 	@ParameterizedTest
@@ -89,12 +89,12 @@ class StepAsideRuleTests {
 			boolean isMissed = replica == owner && instance == 5 && time >= MINUTE;
 			return isMissed ? Outcome.SILENT : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 2, 0, network);
-		assertThat(today.runUntil(MINUTE + TWO_INTERVALS).down()).containsExactly(5);
-		assertThat(today.runUntil(MINUTE + CheckSimulation.INTERVAL + 30 * SECOND).aside()).containsExactly(owner);
-		int writes = today.runUntil(2 * MINUTE).writes();
-		assertThat(today.runUntil(5 * MINUTE).down()).isEmpty();
-		assertThat(today.writes()).isEqualTo(writes);
+		CheckSimulation simulation = new CheckSimulation(seed, INSTANCES, 2, network);
+		assertThat(simulation.runUntil(MINUTE + TWO_INTERVALS).down()).containsExactly(5);
+		assertThat(simulation.runUntil(MINUTE + CheckSimulation.INTERVAL + 30 * SECOND).aside()).containsExactly(owner);
+		int writes = simulation.runUntil(2 * MINUTE).writes();
+		assertThat(simulation.runUntil(5 * MINUTE).down()).isEmpty();
+		assertThat(simulation.writes()).isEqualTo(writes);
 	}
 
 	@ParameterizedTest
@@ -105,10 +105,10 @@ class StepAsideRuleTests {
 			boolean isRestarting = time >= 3 * MINUTE && time < 4 * MINUTE;
 			return (instance == 5 && (replica == owner || isRestarting)) ? Outcome.REFUSED : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(seed, 10, 2, 0, network);
-		assertThat(today.runUntil(4 * MINUTE - SECOND).down()).containsExactly(5);
-		assertThat(today.aside()).containsExactly(owner);
-		assertThat(today.runUntil(4 * MINUTE + CheckSimulation.INTERVAL + SECOND).down()).isEmpty();
+		CheckSimulation simulation = new CheckSimulation(seed, 10, 2, network);
+		assertThat(simulation.runUntil(4 * MINUTE - SECOND).down()).containsExactly(5);
+		assertThat(simulation.aside()).containsExactly(owner);
+		assertThat(simulation.runUntil(4 * MINUTE + CheckSimulation.INTERVAL + SECOND).down()).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -119,9 +119,9 @@ class StepAsideRuleTests {
 			boolean isIgnored = time >= MINUTE && chance < 0.05;
 			return (instance == 5 && (replica == owner || isIgnored)) ? Outcome.SILENT : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(seed, 10, 2, 0, network);
+		CheckSimulation simulation = new CheckSimulation(seed, 10, 2, network);
 		for (int time = MINUTE; time < 10 * MINUTE; time += SECOND) {
-			assertThat(today.runUntil(time).aside()).containsExactly(owner);
+			assertThat(simulation.runUntil(time).aside()).containsExactly(owner);
 		}
 	}
 
@@ -132,12 +132,12 @@ class StepAsideRuleTests {
 		Network network = (replica, instance, time, chance) -> {
 			return (instance == 5 && replica == owner) ? Outcome.SILENT : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(seed, 10, 2, 0, network).runUntil(MINUTE);
-		List<String> results = List.copyOf(today.storedResults());
-		today.disconnect(1 - owner, 2 * SECOND);
-		today.runUntil(2 * MINUTE).disconnect(owner, 2 * SECOND);
-		assertThat(today.runUntil(3 * MINUTE).storedResults()).isEqualTo(results);
-		assertThat(today.down()).isEmpty();
+		CheckSimulation simulation = new CheckSimulation(seed, 10, 2, network).runUntil(MINUTE);
+		List<String> results = List.copyOf(simulation.storedResults());
+		simulation.disconnect(1 - owner, 2 * SECOND);
+		simulation.runUntil(2 * MINUTE).disconnect(owner, 2 * SECOND);
+		assertThat(simulation.runUntil(3 * MINUTE).storedResults()).isEqualTo(results);
+		assertThat(simulation.down()).isEmpty();
 	}
 
 	@ParameterizedTest
@@ -149,10 +149,10 @@ class StepAsideRuleTests {
 			boolean isMissed = instance == 5 && (replica == owner || time >= MINUTE);
 			return (isCut || isMissed) ? Outcome.REFUSED : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 2, 0, network);
-		assertThat(today.runUntil(2 * MINUTE - SECOND).aside()).containsExactly(owner);
-		assertThat(today.runUntil(2 * MINUTE + 10 * SECOND + TWO_INTERVALS).down()).containsExactly(5);
-		assertThat(today.aside()).containsExactly(1 - owner);
+		CheckSimulation simulation = new CheckSimulation(seed, INSTANCES, 2, network);
+		assertThat(simulation.runUntil(2 * MINUTE - SECOND).aside()).containsExactly(owner);
+		assertThat(simulation.runUntil(2 * MINUTE + 10 * SECOND + TWO_INTERVALS).down()).containsExactly(5);
+		assertThat(simulation.aside()).containsExactly(1 - owner);
 	}
 
 	@Test
@@ -161,10 +161,10 @@ class StepAsideRuleTests {
 		Network network = (replica, instance, time, chance) -> {
 			return (instance == 5 && (replica == owner || time >= MINUTE)) ? Outcome.REFUSED : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(1, 10, 2, 0, network);
-		assertThat(today.runUntil(6 * MINUTE - 5 * SECOND).aside()).containsExactly(owner);
-		assertThat(today.runUntil(6 * MINUTE + 5 * SECOND).aside()).isEmpty();
-		assertThat(today.down()).containsExactly(5);
+		CheckSimulation simulation = new CheckSimulation(1, 10, 2, network);
+		assertThat(simulation.runUntil(6 * MINUTE - 5 * SECOND).aside()).containsExactly(owner);
+		assertThat(simulation.runUntil(6 * MINUTE + 5 * SECOND).aside()).isEmpty();
+		assertThat(simulation.down()).containsExactly(5);
 	}
 
 	@ParameterizedTest
@@ -177,10 +177,10 @@ class StepAsideRuleTests {
 			boolean isMissed = replica == owner && instance == 5 && time >= MINUTE;
 			return isMissed ? Outcome.SILENT : trouble.call(replica, instance, time, chance);
 		};
-		CheckSimulation today = new CheckSimulation(seed, 4 * INSTANCES, 2, 0, network).runUntil(4 * MINUTE);
-		assertThat(today.aside()).containsExactly(owner);
-		assertThat(today.everAside()).containsExactly(owner);
-		assertThat(today.down()).doesNotContain(5);
+		CheckSimulation simulation = new CheckSimulation(seed, 4 * INSTANCES, 2, network).runUntil(4 * MINUTE);
+		assertThat(simulation.aside()).containsExactly(owner);
+		assertThat(simulation.everAside()).containsExactly(owner);
+		assertThat(simulation.down()).doesNotContain(5);
 	}
 
 	@ParameterizedTest
@@ -190,27 +190,10 @@ class StepAsideRuleTests {
 			boolean isDead = instance == 7 && time >= 2 * MINUTE;
 			return (instance % 4 == replica || isDead) ? Outcome.REFUSED : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(seed, INSTANCES, 2, 0, network).runUntil(3 * MINUTE);
-		CheckSimulation preview8 = new CheckSimulation(seed, INSTANCES, 2, 2, network).runUntil(3 * MINUTE);
-		assertThat(today.aside()).containsExactly(0, 1);
-		assertThat(today.down()).contains(7).isEqualTo(preview8.down());
-	}
-
-	@ParameterizedTest
-	@Tag("slow")
-	@MethodSource("seeds")
-	void besideAnOlderReplicaEveryInstanceIsChecked(long seed) {
-		Network network = (replica, instance, time, chance) -> {
-			return (replica == 0 || time >= MINUTE) ? Outcome.REFUSED : Outcome.PASSES;
-		};
-		CheckSimulation three = new CheckSimulation(seed, INSTANCES, 3, 1, network).runUntil(MINUTE - SECOND);
-		assertThat(three.aside()).containsExactly(0);
-		assertThat(three.down()).isEmpty();
-		assertThat(three.runUntil(MINUTE + TWO_INTERVALS).down()).hasSize(INSTANCES);
-		CheckSimulation two = new CheckSimulation(seed, INSTANCES, 2, 1, network).runUntil(MINUTE + TWO_INTERVALS);
-		assertThat(two.down()).hasSize(INSTANCES);
-		assertThat(two.everAside()).isEmpty();
-		assertThat(two.writes()).isZero();
+		CheckSimulation simulation = new CheckSimulation(seed, INSTANCES, 2, network).runUntil(3 * MINUTE);
+		CheckSimulation withoutRule = CheckSimulation.withoutTheRule(seed, INSTANCES, 2, network).runUntil(3 * MINUTE);
+		assertThat(simulation.aside()).containsExactly(0, 1);
+		assertThat(simulation.down()).contains(7).isEqualTo(withoutRule.down());
 	}
 
 	@Test
@@ -218,8 +201,8 @@ class StepAsideRuleTests {
 		Network network = (replica, instance, time, chance) -> {
 			return (chance < 0.5) ? Outcome.FAILS_AFTER_CONNECTING : Outcome.PASSES;
 		};
-		CheckSimulation today = new CheckSimulation(1, INSTANCES, 3, 0, network).runUntil(2 * MINUTE);
-		assertThat(List.of(today.sampleCalls(), today.writes())).containsOnly(0);
+		CheckSimulation simulation = new CheckSimulation(1, INSTANCES, 3, network).runUntil(2 * MINUTE);
+		assertThat(List.of(simulation.sampleCalls(), simulation.writes())).containsOnly(0);
 	}
 
 	@Test
@@ -227,23 +210,22 @@ class StepAsideRuleTests {
 	void theCallsForADeadRackDoNotGrowWithItsSize() {
 		long rounds = MINUTE / StepAsideRule.ROUND.toMillis();
 		IntStream.of(400, 4_000).forEach((instances) -> {
-			CheckSimulation today = new CheckSimulation(1, instances, 2, 0,
+			CheckSimulation simulation = new CheckSimulation(1, instances, 2,
 					(replica, instance, time, chance) -> Outcome.REFUSED);
-			assertThat((long) today.runUntil(MINUTE).sampleCalls()).isBetween(1L,
+			assertThat((long) simulation.runUntil(MINUTE).sampleCalls()).isBetween(1L,
 					2 * rounds * StepAsideRule.SAMPLE_SIZE);
 		});
 	}
 
 	@Test
 	void anInstanceThatStaysDeadIsTriedLessAndLessOften() {
-		CheckSimulation today = new CheckSimulation(1, 1, 2, 0, (replica, instance, time, chance) -> Outcome.REFUSED);
-		int earlyWrites = today.runUntil(30 * MINUTE).writes();
-		assertThat(today.runUntil(90 * MINUTE).writes() - earlyWrites).isBetween(20, 24);
+		CheckSimulation simulation = new CheckSimulation(1, 1, 2, (replica, instance, time, chance) -> Outcome.REFUSED);
+		int earlyWrites = simulation.runUntil(30 * MINUTE).writes();
+		assertThat(simulation.runUntil(90 * MINUTE).writes() - earlyWrites).isBetween(20, 24);
 	}
 
 	private static int ownerOf(int instance, long seed, int replicas) {
-		return new CheckSimulation(seed, 0, replicas, 0, (replica, any, time, chance) -> Outcome.PASSES)
-			.ownerOf(instance);
+		return new CheckSimulation(seed, 0, replicas, (replica, any, time, chance) -> Outcome.PASSES).ownerOf(instance);
 	}
 
 }

@@ -113,16 +113,11 @@ class ImportSharesTests {
 	}
 
 	@Test
-	void anOlderReplicaKeepsItsShareAndItsReserves() throws Exception {
+	void aReplicaWithUnreadableDataGetsNoShareButMayHaveAnyReserve() throws Exception {
+		JoinedReplica.joinWithUnreadableData(this.other.coordination);
 		Registry all = registry(URL, "west", List.of("*"));
 		this.first.offer(all);
-		String older = JoinedReplica.joinAsOlderReplica(this.other.coordination);
-		List<String> names = await().atMost(BOUND).until(this.one::znodeNames, (found) -> found.size() == 3);
-		List<String> rest = SERVICES.stream()
-			.filter((service) -> !JoinedReplica.assigneeByOlderRule(names, "import " + URL + "#west " + service)
-				.equals(older))
-			.toList();
-		await().atMost(BOUND).untilAsserted(() -> assertThat(share(this.first, all)).isEqualTo(rest));
+		await().atMost(BOUND).untilAsserted(() -> assertThat(share(this.first, all)).isEqualTo(SERVICES));
 		elapse(600);
 		assertThat(this.first.isAbandoned("north")).isFalse();
 	}

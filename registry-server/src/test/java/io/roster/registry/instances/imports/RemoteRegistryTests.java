@@ -66,17 +66,8 @@ class RemoteRegistryTests {
 	}
 
 	@Test
-	void anOlderServerIsCompleteAtItsSecondCurrentHeartbeat() throws IOException {
-		heartbeat("{'stale':true}");
-		heartbeat("{'stale':false}");
-		assertThat(this.streamed.instances("billing")).isNull();
-		heartbeat("{'stale':false}");
-		assertThat(this.streamed.instances("billing")).isEmpty();
-	}
-
-	@Test
 	void aTruncatedHeartbeatDoesNotCompleteTheSnapshots() throws IOException {
-		heartbeat("{'stale':false}");
+		heartbeat("{'stale':false,'complete':false}");
 		heartbeat("");
 		assertThat(this.streamed.instances("billing")).isNull();
 	}

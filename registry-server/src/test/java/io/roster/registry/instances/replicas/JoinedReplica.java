@@ -1,8 +1,6 @@
 package io.roster.registry.instances.replicas;
 
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.List;
 import java.util.UUID;
 
 import io.roster.coordination.Coordination;
@@ -25,28 +23,13 @@ public final class JoinedReplica implements AutoCloseable {
 		return new ReplicaMembership(coordination);
 	}
 
-	/** Joins as replicas up to 0.1.0-preview.8 do, and returns the path of the znode. */
-	public static String joinAsOlderReplica(Coordination coordination) throws Exception {
-		return coordination.client()
+	/** Adds the znode of a replica whose data cannot be read. */
+	public static void joinWithUnreadableData(Coordination coordination) throws Exception {
+		coordination.client()
 			.create()
 			.creatingParentsIfNeeded()
 			.withMode(CreateMode.EPHEMERAL)
 			.forPath(ReplicaMembership.ROOT + "/" + UUID.randomUUID(), new byte[0]);
-	}
-
-	/** Returns the path of the znode to which an older replica assigns a task. */
-	public static String assigneeByOlderRule(List<String> znodeNames, String task) {
-		Comparator<String> byHash = Comparator.comparingInt((name) -> {
-			int mixed = name.hashCode() ^ task.hashCode();
-			mixed = (mixed ^ (mixed >>> 16)) * 0x7feb352d;
-			mixed = (mixed ^ (mixed >>> 15)) * 0x846ca68b;
-			return mixed ^ (mixed >>> 16);
-		});
-		return ReplicaMembership.ROOT + "/" + znodeNames.stream().max(byHash).orElseThrow();
-	}
-
-	public List<String> znodeNames() throws Exception {
-		return this.coordination.client().getChildren().forPath(ReplicaMembership.ROOT);
 	}
 
 	@Override

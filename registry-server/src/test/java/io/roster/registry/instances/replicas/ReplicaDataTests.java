@@ -9,15 +9,14 @@ import java.util.stream.IntStream;
 import io.roster.registry.instances.replicas.CheckReport.Unreachable;
 import io.roster.registry.instances.replicas.WorkShares.CheckDuty;
 import io.roster.registry.instances.replicas.WorkShares.Replica;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
-import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/**
- * The data of a replica's znode, beside a replica of 0.1.0-preview.9.
- */
+/** The data of a replica's znode. */
 class ReplicaDataTests {
 
 	private static final Unreachable UNREACHABLE = new Unreachable("roster-3:8760", 2, "10.0.0.7:80");
@@ -25,41 +24,41 @@ class ReplicaDataTests {
 	private static final ReplicaData ASIDE = new ReplicaData("new", Set.of("import"),
 			new CheckReport(true, Set.of("10.0.0.7:80"), Map.of("[fd00::1]:80", 3), UNREACHABLE));
 
-	private static final byte[] OF_PREVIEW_9 = """
-			{"process":"old","offers":["import"],"checks":{"questions":["k1"],"answering":[],"lost":[],"silent":["k2"],
-			"unreachable":{"replica":"roster-3:8760","instances":2,"example":"10.0.0.7:80"}}}"""
-		.getBytes(StandardCharsets.UTF_8);
-
 	@Test
 	void dataIsReadAsItWasWritten() {
 		assertThat(ReplicaData.read(ASIDE.toBytes())).isEqualTo(ASIDE);
 	}
 
 	@Test
-	void dataHasTheFieldsThatPreview9Requires() {
-		JsonNode checks = JsonMapper.shared().readTree(ASIDE.toBytes()).required("checks");
-		assertThat(List.of("questions", "answering", "lost", "silent"))
-			.allSatisfy((field) -> assertThat(checks.path(field)).hasToString("[]"));
+	void unknownFieldsAreIgnored() {
+		assertThat(read("""
+				{"process":"new","offers":["import"],"other":1,"checks":{"takesPart":true,"sample":[],"reached":{},
+				"unreachable":null,"questions":[]}}"""))
+			.isEqualTo(new ReplicaData("new", Set.of("import"), CheckReport.EMPTY));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "{", "{}", "{\"process\":\"a\",\"offers\":[],\"checks\":{\"takesPart\":true}}" })
+	void incompleteDataIsUnreadable(String json) {
+		assertThat(read(json)).isNull();
 	}
 
 	@Test
-	void theOffersAndTheFindingOfPreview9AreRead() {
-		assertThat(ReplicaData.read(OF_PREVIEW_9)).isEqualTo(
-				new ReplicaData("old", Set.of("import"), new CheckReport(false, Set.of(), Map.of(), UNREACHABLE)));
-	}
-
-	@Test
-	void preview9NeitherStepsAsideNorTakesOver() {
-		ReplicaData sound = new ReplicaData("new", Set.of(), CheckReport.EMPTY);
-		ReplicaData soundOfPreview9 = new ReplicaData("old", Set.of(), new CheckReport(null, null, null, null));
-		List<CheckDuty> byHash = dutiesOfNewReplica(new Replica("a", sound), new Replica("b", null));
+	void aReplicaThatIsStartingOrUnreadableKeepsItsChecksAndTakesOverNone() {
+		Replica sound = new Replica("a", new ReplicaData("new", Set.of(), CheckReport.EMPTY));
+		Replica aside = new Replica("a", ASIDE);
+		Replica starting = new Replica("b", new ReplicaData("other", Set.of(), CheckReport.STARTING));
+		List<CheckDuty> byHash = dutiesOf(sound, starting);
 		assertThat(byHash).contains(CheckDuty.DECIDE, CheckDuty.NONE);
-		assertThat(dutiesOfNewReplica(new Replica("a", sound), new Replica("b", ReplicaData.read(OF_PREVIEW_9))))
-			.isEqualTo(byHash);
-		assertThat(dutiesOfNewReplica(new Replica("a", ASIDE), new Replica("b", soundOfPreview9))).isEqualTo(byHash);
+		assertThat(dutiesOf(aside, starting)).isEqualTo(byHash);
+		assertThat(dutiesOf(aside, new Replica("b", null))).isEqualTo(byHash);
 	}
 
-	private static List<CheckDuty> dutiesOfNewReplica(Replica own, Replica other) {
+	private static @Nullable ReplicaData read(String json) {
+		return ReplicaData.read(json.getBytes(StandardCharsets.UTF_8));
+	}
+
+	private static List<CheckDuty> dutiesOf(Replica own, Replica other) {
 		WorkShares shares = new WorkShares(List.of(own, other));
 		return IntStream.range(0, 50).mapToObj((id) -> shares.dutyFor("rest-" + id, own.name()::equals)).toList();
 	}

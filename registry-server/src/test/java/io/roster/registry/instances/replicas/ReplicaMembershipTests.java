@@ -42,7 +42,7 @@ class ReplicaMembershipTests {
 			client.delete().forPath(znode);
 			await().atMost(BOUND).until(() -> replicas.reports().isEmpty());
 			client.setACL().withACL(Ids.OPEN_ACL_UNSAFE).forPath(ReplicaMembership.ROOT);
-			await().atMost(BOUND).until(() -> replicas.isResponsibleFor("task", List.of("task")));
+			await().atMost(BOUND).until(() -> replicas.isResponsibleFor(List.of("task")));
 		}
 	}
 

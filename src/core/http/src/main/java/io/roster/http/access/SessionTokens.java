@@ -5,7 +5,6 @@ import java.security.GeneralSecurityException;
 import java.text.ParseException;
 import java.time.Instant;
 import java.util.Objects;
-import java.util.UUID;
 
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
@@ -38,8 +37,8 @@ import org.springframework.security.oauth2.jwt.NimbusJwtEncoder;
 
 /**
  * Encodes and decodes the two tokens of a session: the signed bearer token and the
- * encrypted renewal token. The bearer token must remain readable by replicas of earlier
- * releases.
+ * encrypted renewal token. The bearer token must remain readable by replicas of the last
+ * release, for a rolling upgrade.
  */
 final class SessionTokens {
 
@@ -120,8 +119,7 @@ final class SessionTokens {
 	/**
 	 * Verifies the signature of a bearer token and returns its content, without checking
 	 * the expiry. Returns {@code null} if the token was not signed with this key or lacks
-	 * a name, an expiry or a valid role. For a token of an earlier release that has no
-	 * session id, the id is derived from the name and the expiry.
+	 * a session id, a name, an expiry or a valid role.
 	 */
 	@Nullable VerifiedToken verify(String token) {
 		String encoded = token.startsWith(PREFIX) ? token.substring(PREFIX.length()) : token;
@@ -132,15 +130,13 @@ final class SessionTokens {
 		catch (JwtException ex) {
 			return null;
 		}
+		String id = jwt.getClaimAsString(ID);
 		String name = jwt.getSubject();
 		Instant expiresAt = jwt.getExpiresAt();
 		Role role = Role.find(Objects.requireNonNullElse(jwt.getClaimAsString(ROLE), "")).orElse(null);
-		if (name == null || expiresAt == null || role == null) {
+		if (id == null || name == null || expiresAt == null || role == null) {
 			return null;
 		}
-		// The tokens of 0.1.0-preview.2 have no id, and last as long as their sessions.
-		String id = Objects.requireNonNullElseGet(jwt.getClaimAsString(ID),
-				() -> Session.createId(expiresAt, UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))));
 		return new VerifiedToken(new Session(id, name, role), expiresAt);
 	}
 

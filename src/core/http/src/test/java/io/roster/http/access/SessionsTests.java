@@ -83,14 +83,17 @@ class SessionsTests {
 	}
 
 	@Test
-	void aSessionOfTheLastReleaseGoesOnUntilItsSignOut() throws JOSEException {
-		JWSObject old = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), new Payload(Map.<String, Object>of("sub",
-				"ada", "role", "viewer", "exp", Instant.now().plus(LENGTH).getEpochSecond())));
-		old.sign(new MACSigner(this.key.value()));
-		String token = "rs_" + old.serialize();
-		assertThat(this.sessions.authenticate(token).role()).isEqualTo(Role.VIEWER);
-		this.signedOut.add(Objects.requireNonNull(this.sessions.find(token)).id());
-		assertRefused(this.sessions, token);
+	void aTokenNeedsTheIdOfItsSession() throws JOSEException {
+		long expiry = Instant.now().plus(LENGTH).getEpochSecond();
+		String withId = sign(Map.of("sub", "ada", "role", "viewer", "exp", expiry, "sid", this.ada.id()));
+		assertThat(this.sessions.authenticate(withId).role()).isEqualTo(Role.VIEWER);
+		assertRefused(this.sessions, sign(Map.of("sub", "ada", "role", "viewer", "exp", expiry)));
+	}
+
+	private String sign(Map<String, Object> claims) throws JOSEException {
+		JWSObject token = new JWSObject(new JWSHeader(JWSAlgorithm.HS256), new Payload(claims));
+		token.sign(new MACSigner(this.key.value()));
+		return "rs_" + token.serialize();
 	}
 
 	@Test
