@@ -101,7 +101,7 @@ final class Restore {
 
 	/**
 	 * Records each tree that is left out although it has lost data as refused, which
-	 * clients of all releases treat as a failure. Must be called before the first write.
+	 * clients treat as a failure. Must be called before the first write.
 	 */
 	void refuseLostTrees() throws KeeperException, InterruptedException {
 		for (String tree : new LostTrees(this.session, this.survey, isFromAnotherEnsemble()).find()) {

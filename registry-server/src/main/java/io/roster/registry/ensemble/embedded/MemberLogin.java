@@ -60,8 +60,8 @@ final class MemberLogin extends Configuration {
 	}
 
 	/**
-	 * The alias is used only if the user has several passwords, because earlier releases
-	 * do not accept it.
+	 * The alias is used only if the user has several passwords, because a plain ZooKeeper
+	 * observer accepts only the name in its JAAS file.
 	 */
 	private Map<String, String> ownLogin() {
 		DigestCredentials own = this.users.get(0);

@@ -46,9 +46,9 @@ class ServiceStream implements StreamSource {
 	private volatile boolean complete;
 
 	/**
-	 * Returns {@code true} only for the stream of a single service. An importing server
-	 * of version 0.1.0-preview.3 treats any heartbeat that is not stale as the end of the
-	 * snapshots.
+	 * Returns {@code true} only for the stream of a single service. The stream of all
+	 * services sends its first heartbeat after the snapshots, so that it can be marked as
+	 * complete.
 	 */
 	@Override
 	public boolean beginsWithHeartbeat() {

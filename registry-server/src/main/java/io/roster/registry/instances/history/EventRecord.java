@@ -23,11 +23,10 @@ import org.jspecify.annotations.Nullable;
  * @param status the status of the instance, if known
  * @param address the address of the instance, if known
  * @param port the port of the instance, if known
- * @param reason why the instance is down, if it has failed. Releases up to
- * 0.1.0-preview.11 neither store nor read it
+ * @param reason why the instance is down, if it has failed. Events stored up to
+ * 0.1.0-preview.11 have none
  * @param mayBeStop {@code true} if the instance has left, and its client never announces
- * a stop; otherwise {@code null}. Releases up to 0.1.0-preview.12 neither store nor read
- * it
+ * a stop; otherwise {@code null}, as in all events stored up to 0.1.0-preview.12
  */
 record EventRecord(long zxid, Instant at, String path, long czxid, String service, Change change, Cause cause,
 		@Nullable String status, @Nullable String address, @Nullable Integer port,

@@ -37,8 +37,8 @@ import tools.jackson.databind.node.JsonNodeFactory;
  * @param overrideText the name of the override in the client's protocol, or {@code null}
  * for the default name
  * @param failedAt when each failing check began to fail, in epoch milliseconds by check
- * id. A replica of 0.1.0-preview.10 or older drops all times when it changes the record,
- * so a time can be missing, but never belongs to an earlier failure
+ * id. Records stored up to 0.1.0-preview.10 have no times, so a time can be missing, but
+ * it never belongs to an earlier failure
  */
 public record ClientData(InstanceStatus status, @Nullable InstanceStatus override, Map<String, String> metadata,
 		JsonNode fields, @JsonInclude(JsonInclude.Include.NON_EMPTY) List<HealthCheck> checks,

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Connects the entries of one drain or undrain of a host, which has a transaction for
- * each instance. The id is stored in the names of the records, because earlier releases
- * skip a record with an unknown field.
+ * each instance. The id is stored in the names of the records, so its format must not
+ * change.
  *
  * @param value twelve hexadecimal digits
  */

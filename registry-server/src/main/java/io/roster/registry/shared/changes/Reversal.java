@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * The mark of a step that is an undo or a rollback.
  * <p>
- * Released servers ignore a record with an unknown field. So a history record has the
- * mark in front of its reason, and its first entry in the change log has it in its name.
- * The mark begins with a blank, which no caller's reason does. An undo without a reason
- * has no blank, as in the releases.
+ * The mark is stored, so its format must not change. A history record has the mark in
+ * front of its reason, and its first entry in the change log has it in its name. The mark
+ * begins with a blank, which no caller's reason does. An undo without a reason has no
+ * blank.
  * <p>
  * A rollback to before a step brings back the values after the preceding transaction, and
  * {@code step} names that transaction. So a client that ignores {@code before} is not led

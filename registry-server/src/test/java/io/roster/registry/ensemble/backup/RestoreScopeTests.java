@@ -29,9 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The scope of a restore in a shared ensemble is settled. Programs of 0.1.0-preview.6
- * rely on a successful restore being complete, and programs of 0.1.0-preview.7 on not
- * being rewound. Add rows, but change none.
+ * The scope of a restore in a shared ensemble is settled. Some programs rely on a
+ * successful restore being complete, and others on not being rewound.
  */
 @Tag("slow")
 @TestInstance(Lifecycle.PER_CLASS)
@@ -67,35 +66,35 @@ class RestoreScopeTests {
 	}
 
 	/**
-	 * The columns are the release, the program, the steps before and after the backup,
-	 * the znodes after the restore, and the tree that fails the restore.
+	 * The columns are the program, the steps before and after the backup, the znodes
+	 * after the restore, and the tree that fails the restore.
 	 */
-	@ParameterizedTest(name = "preview {0}: {1}")
+	@ParameterizedTest(name = "{0}")
 	@CsvSource(delimiter = '|', textBlock = """
-			6 | a value of Roster          | /config/shop/a=1  | /config/shop/a=2   | /config/shop/a=1  |
-			6 | a shared root              | /company/jobs/a=1 | -/company/jobs/a   | /company/jobs/a=1 |
-			6 | a stopped program          | /app/a=1          | LOSS               | /app/a=1          |
-			6 | a latch returns            | /app/a=1          | LOSS /app/leader=  | -/app/a           | /app
-			6 | only its tree was deleted  | /app/a=1          | -/app /app/leader= | -/app/a           | /app
-			6 | names are the data         | /app/ann=         | -/app /app/leader= | -/app/ann         | /app
-			6 | a counter begins again     | /app/a=7          | LOSS /app/a=1      | /app/a=1          | /app
-			6 | a sequence begins again    | /ids/n= -/ids/n   | LOSS /ids=         | /ids=             | /ids
-			6 | data above a root          | /company=1        | LOSS /company=     | /company=         | /company
-			6 | the same, still missing    | /company=1        | LOSS               | /company=1        |
-			6 | a program rewrote all      | /app/a=1          | LOSS /app/a=1      | /app/a=1          |
-			6 | an application named users | /config/users/a=1 /roster/config/users/a/v0= \
-			                                                   | /config/users/a=2  | /config/users/a=1 |
-			7 | Kafka's user beside it     | /config/users/b=1 /roster/config/users/a/v0= \
-			                                                   | /config/users/b=2  | /config/users/b=2 |
-			7 | Kafka elects               | /controller_epoch=1 | /controller_epoch=2 | /controller_epoch=2 |
-			7 | Kafka deletes a topic      | /brokers/a=1      | -/brokers/a        | -/brokers/a       |
-			7 | Kafka recreates a topic    | /brokers/a=1      | -/brokers/a /brokers/a=2 | /brokers/a=2 |
-			7 | Kafka changes a setting    | /config/topics/a=1 | /config/topics/a=2 | /config/topics/a=2 |
-			7 | Kafka runs after a loss    | /brokers/a=1      | LOSS /brokers/a=2  | /brokers/a=2      | /brokers
-			7 | parents of locks come back | /app/a/n= -/app/a/n | -/app /app/b=    | -/app/a           |
-			7 | newer data above a root    | /company=1        | /company=2         | /company=2        |
+			a value of Roster          | /config/shop/a=1  | /config/shop/a=2   | /config/shop/a=1  |
+			a shared root              | /company/jobs/a=1 | -/company/jobs/a   | /company/jobs/a=1 |
+			a stopped program          | /app/a=1          | LOSS               | /app/a=1          |
+			a latch returns            | /app/a=1          | LOSS /app/leader=  | -/app/a           | /app
+			only its tree was deleted  | /app/a=1          | -/app /app/leader= | -/app/a           | /app
+			names are the data         | /app/ann=         | -/app /app/leader= | -/app/ann         | /app
+			a counter begins again     | /app/a=7          | LOSS /app/a=1      | /app/a=1          | /app
+			a sequence begins again    | /ids/n= -/ids/n   | LOSS /ids=         | /ids=             | /ids
+			data above a root          | /company=1        | LOSS /company=     | /company=         | /company
+			the same, still missing    | /company=1        | LOSS               | /company=1        |
+			a program rewrote all      | /app/a=1          | LOSS /app/a=1      | /app/a=1          |
+			an application named users | /config/users/a=1 /roster/config/users/a/v0= \
+			                                               | /config/users/a=2  | /config/users/a=1 |
+			Kafka's user beside it     | /config/users/b=1 /roster/config/users/a/v0= \
+			                                               | /config/users/b=2  | /config/users/b=2 |
+			Kafka elects               | /controller_epoch=1 | /controller_epoch=2 | /controller_epoch=2 |
+			Kafka deletes a topic      | /brokers/a=1      | -/brokers/a        | -/brokers/a       |
+			Kafka recreates a topic    | /brokers/a=1      | -/brokers/a /brokers/a=2 | /brokers/a=2 |
+			Kafka changes a setting    | /config/topics/a=1 | /config/topics/a=2 | /config/topics/a=2 |
+			Kafka runs after a loss    | /brokers/a=1      | LOSS /brokers/a=2  | /brokers/a=2      | /brokers
+			parents of locks come back | /app/a/n= -/app/a/n | -/app /app/b=    | -/app/a           |
+			newer data above a root    | /company=1        | /company=2         | /company=2        |
 			""")
-	void programsOfBothReleasesKeepWorking(int release, String program, String before, String after, String expected,
+	void aRestoreIsCompleteOrNamesTheTreeThatItLeavesOut(String program, String before, String after, String expected,
 			@Nullable String lostTree, @TempDir Path folder) throws Exception {
 		apply(before);
 		Path backup = backUp(folder);

@@ -29,7 +29,7 @@ class MemberLoginTests {
 	}
 
 	@Test
-	void aUserWithOnePasswordLogsInAsEarlierReleasesExpect() {
+	void aUserWithOnePasswordLogsInWithItsPlainName() {
 		assertThat(options(List.of(OLD), "QuorumLearner").get("username")).isEqualTo("roster");
 	}
 

@@ -89,9 +89,6 @@ class ServiceStreamTests extends AbstractRegistryTests {
 		}
 	}
 
-	/**
-	 * An import of 0.1.0-preview.3 takes any current heartbeat for the end of the lists.
-	 */
 	@Test
 	void theFirstCurrentHeartbeatFollowsAllSnapshotsAndIsMarkedComplete() throws Exception {
 		this.nodes.add("before-the-end", 9001);

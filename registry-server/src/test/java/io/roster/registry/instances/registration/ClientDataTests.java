@@ -26,7 +26,7 @@ class ClientDataTests {
 	}
 
 	@Test
-	void aFailureThatAnOlderReplicaHasStoredGetsNoTime() {
+	void aFailureThatWasStoredWithoutATimeGetsNone() {
 		ClientData later = checked("null", "", 2).withFailureTimes(checked("null", "", 1), NOW);
 		assertThat(later.failedAt()).isEmpty();
 	}

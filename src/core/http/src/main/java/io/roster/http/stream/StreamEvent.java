@@ -22,8 +22,8 @@ public record StreamEvent(String name, @Nullable String id, Supplier<?> data) {
 
 	/**
 	 * Returns the text of the event up to and including {@code data:}. The event is
-	 * formatted here because Spring 7.1 writes a space after {@code data:}, which clients
-	 * of earlier releases do not expect.
+	 * formatted here because Spring 7.1 writes a space after {@code data:}, and the
+	 * format of the streams must not depend on the version of Spring.
 	 */
 	String prefix() {
 		String line = (this.id != null) ? "id:" + this.id + "\n" : "";

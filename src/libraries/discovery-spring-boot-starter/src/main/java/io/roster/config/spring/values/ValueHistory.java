@@ -25,8 +25,7 @@ import org.slf4j.event.Level;
 
 /**
  * Reads the earlier versions of values, which registry-server records in ZooKeeper. A
- * value written by another program has no history. In a closed ensemble, an older
- * registry-server does not allow applications to read the history.
+ * value written by another program has no history.
  */
 public final class ValueHistory {
 
