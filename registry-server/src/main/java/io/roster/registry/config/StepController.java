@@ -67,7 +67,7 @@ class StepController {
 	 * Writes nothing, but fails if the changes would be rejected.
 	 */
 	@Operation(summary = "List what a file would change",
-			description = "With checkProperties=true, a YAML or properties file is rejected if a document has two values "
+			description = "With checkProperties, a YAML or properties file is rejected if a document has two values "
 					+ "for a property. So is nested YAML in a properties file.")
 	@PostMapping("/file/diff")
 	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body, @Parameter(
