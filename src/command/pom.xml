@@ -33,6 +33,12 @@
       <groupId>com.grack</groupId>
       <artifactId>nanojson</artifactId>
     </dependency>
+    <!-- Follows the byte order mark of a file. roster.jar has the same version. -->
+    <dependency>
+      <groupId>commons-io</groupId>
+      <artifactId>commons-io</artifactId>
+      <version>2.20.0</version>
+    </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>

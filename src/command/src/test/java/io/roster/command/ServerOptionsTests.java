@@ -96,7 +96,7 @@ class ServerOptionsTests {
 
 	/** As Notepad and PowerShell write files. */
 	@ParameterizedTest
-	@CsvSource({ "UTF-8, true", "UTF-16LE, true", "UTF-16BE, true", "UTF-16LE, false", "UTF-16BE, false" })
+	@CsvSource({ "UTF-8, true", "UTF-8, false", "UTF-16LE, true", "UTF-16BE, true", "UTF-32LE, true" })
 	void filesMayHaveAByteOrderMarkAndBeInUtf16(Charset charset, boolean hasMark) throws Exception {
 		String mark = hasMark ? "\ufeff" : "";
 		Path key = Files.writeString(this.folder.resolve("key"), mark + "rk_test\r\n", charset);
@@ -159,6 +159,14 @@ class ServerOptionsTests {
 	void aMissingKeyFileIsNamed() {
 		this.server.run("--key-file", this.folder.resolve("missing").toString(), "services")
 			.assertFailed(64, "API key", "missing");
+	}
+
+	@Test
+	void aKeyFileThatIsNotTextIsNamed() throws IOException {
+		Path key = Files.write(this.folder.resolve("key"), new byte[] { 'r', 'k', (byte) 0xfc });
+		Run run = this.server.run("--key-file", key.toString(), "services");
+		run.assertFailed(64, key.toString(), "not valid UTF-8");
+		assertThat(run.err()).doesNotContain("--encoding");
 	}
 
 	@Test

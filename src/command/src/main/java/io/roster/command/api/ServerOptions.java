@@ -139,15 +139,18 @@ public final class ServerOptions {
 			return key.isEmpty() ? null : key;
 		}
 		catch (IOException ex) {
-			throw new Failure(Failure.USAGE, "the file with the API key cannot be read: " + ex);
+			String reason = (ex instanceof InputFile.EncodingException) ? ex.getMessage() : ex.toString();
+			throw new Failure(Failure.USAGE,
+					"the file " + this.keyFile + " with the API key cannot be read: " + reason);
 		}
 	}
 
 	private String readRawKey() throws IOException {
 		if (this.keyFile != null) {
-			return new String(this.keyContent.read(this.keyFile), StandardCharsets.UTF_8);
+			return this.keyContent.read(this.keyFile, StandardCharsets.UTF_8);
 		}
-		return InputFile.stripByteOrderMark(System.getenv().getOrDefault("ROSTER_KEY", ""));
+		// $(cat FILE) copies the byte order mark of a file.
+		return System.getenv().getOrDefault("ROSTER_KEY", "").replace("\ufeff", "");
 	}
 
 }

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -66,7 +67,11 @@ public final class TrustedCertificates {
 			String problem = Files.exists(file) ? " cannot be read" : " does not exist";
 			throw new Failure(Failure.USAGE, name + problem);
 		}
-		try (InputStream in = new ByteArrayInputStream(content.read(file))) {
+		try {
+			// ISO 8859-1 keeps each byte, so DER and comments in any encoding pass
+			// unchanged.
+			byte[] bytes = content.read(file, StandardCharsets.ISO_8859_1).getBytes(StandardCharsets.ISO_8859_1);
+			InputStream in = new ByteArrayInputStream(bytes);
 			Collection<? extends Certificate> found = CertificateFactory.getInstance("X.509").generateCertificates(in);
 			if (found.isEmpty()) {
 				throw new Failure(Failure.USAGE, expected);

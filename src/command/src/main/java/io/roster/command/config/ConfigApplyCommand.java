@@ -168,7 +168,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		for (ConfigRepository.Entry entry : repository.entries()) {
 			if (entry.application().equals(application)) {
 				try {
-					texts.put(entry.name(), this.reader.read(entry.file().toString(), terminal()));
+					texts.put(entry.name(), this.reader.read(entry.file().toString()));
 				}
 				catch (Failure ex) {
 					problems.add(application + ": " + ex.getMessage());

@@ -49,7 +49,7 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	@Override
 	public Integer call() {
 		Api api = createApi();
-		ConfigDiff diff = new ConfigDiff(this.application, requestDiff(api, this.reader.read(this.file, terminal())));
+		ConfigDiff diff = new ConfigDiff(this.application, requestDiff(api, this.reader.read(this.file)));
 		if (!diff.hasValues()) {
 			throw new Failure(Failure.REFUSED, this.file + " has no properties");
 		}

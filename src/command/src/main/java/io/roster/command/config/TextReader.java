@@ -2,8 +2,6 @@ package io.roster.command.config;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -12,56 +10,40 @@ import java.nio.file.Path;
 
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.InputFile;
-import io.roster.command.terminal.Terminal;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /**
- * Reads configuration files in the encoding in which they were saved.
+ * Reads configuration files, for the commands that have the option {@code --encoding}.
  */
 public final class TextReader {
 
 	@Option(names = "--encoding", paramLabel = "NAME",
-			description = "For a file that is neither UTF-8 nor UTF-16, such as GBK. By default windows-1252.")
-	private @Nullable Charset encoding;
+			description = "The encoding of each file without a byte order mark, such as GBK or windows-1252. By default UTF-8.")
+	private Charset encoding = StandardCharsets.UTF_8;
 
 	/**
-	 * Returns the text of a file, or of standard input for {@code -}, without a byte
-	 * order mark. Recognizes UTF-8 and UTF-16 regardless of {@code --encoding}, and
-	 * otherwise falls back to {@link #decodeLegacyEncoding}.
+	 * Returns the text of a file, or of standard input for {@code -}.
 	 * @throws Failure if the file cannot be read or decoded, or exceeds 4 MB
 	 */
-	public String read(String file, Terminal terminal) {
-		byte[] bytes;
+	public String read(String file) {
 		try (InputStream in = file.equals("-") ? System.in : Files.newInputStream(Path.of(file))) {
-			bytes = InputFile.read(in);
+			return InputFile.read(in, this.encoding);
 		}
 		catch (IOException ex) {
-			String reason = (ex instanceof NoSuchFileException) ? "it does not exist" : String.valueOf(ex.getMessage());
-			throw new Failure(Failure.REFUSED, "%s cannot be read: %s".formatted(file, reason));
-		}
-		try {
-			return StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-		}
-		catch (CharacterCodingException ex) {
-			return decodeLegacyEncoding(bytes, file, terminal);
+			String name = file.equals("-") ? "the standard input" : file;
+			throw new Failure(Failure.REFUSED, "%s cannot be read: %s".formatted(name, describe(ex)));
 		}
 	}
 
-	private String decodeLegacyEncoding(byte[] bytes, String file, Terminal terminal) {
-		Charset charset = (this.encoding != null) ? this.encoding : Charset.forName("windows-1252");
-		try {
-			String text = charset.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-			if (this.encoding == null) {
-				terminal.printError("%s is not UTF-8, and is read as %s. For another encoding, use --encoding."
-					.formatted(file, charset));
-			}
-			return text;
+	private static String describe(IOException failure) {
+		if (failure instanceof NoSuchFileException) {
+			return "it does not exist";
 		}
-		catch (CharacterCodingException ex) {
-			throw new Failure(Failure.REFUSED,
-					"%s is neither UTF-8 nor %s. Name its encoding with --encoding".formatted(file, charset));
+		if (failure instanceof InputFile.EncodingException) {
+			return failure.getMessage()
+					+ ". Save it as UTF-8, or name its encoding with --encoding if it has no byte order mark";
 		}
+		return String.valueOf(failure.getMessage());
 	}
 
 }

@@ -102,8 +102,7 @@ class ConfigCommandIT {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "UTF-8, true, yml", "UTF-16LE, true, properties", "UTF-16BE, false, yaml",
-			"ISO-8859-1, false, properties", "UTF-8, false, txt" })
+	@CsvSource({ "UTF-8, true, yml", "UTF-16LE, true, properties", "UTF-16BE, true, yaml", "UTF-8, false, txt" })
 	void aFileIsReadAsItWasSaved(String charset, boolean hasMark, String extension) throws Exception {
 		String application = charset + "-" + extension;
 		String text = "# Tarif\r\nride.sign" + (extension.startsWith("y") ? ": " : "=") + "Müller\r\n";
