@@ -1,6 +1,7 @@
 package io.roster.command;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
@@ -14,6 +15,7 @@ import java.util.concurrent.Executors;
 
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.roster.command.terminal.InputFile;
 
 /**
  * Runs the commands that scripts use most, so that {@code roster --prepare} can put their
@@ -61,6 +63,8 @@ final class TrainingRun {
 		exitCode |= Roster.run("services", "--url", url, "--json");
 		exitCode |= Roster.run("locks", "--url", url);
 		exitCode |= Roster.run("lock", "training", "--lock-service", url, "--wait", "0s", "--", "true");
+		// Loads the classes that read the files of --key-file and --cacert.
+		InputFile.read(InputStream.nullInputStream(), StandardCharsets.UTF_8);
 		System.exit(exitCode);
 	}
 
