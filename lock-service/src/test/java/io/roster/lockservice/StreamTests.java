@@ -303,7 +303,7 @@ class StreamTests {
 				events.add(line.substring("event:".length()).strip());
 			}
 			else if (line.startsWith("data:")) {
-				assertThat(line).as("as in the first release").startsWith("data:{");
+				assertThat(line).as("no space after the colon").startsWith("data:{");
 			}
 		}
 		return events;

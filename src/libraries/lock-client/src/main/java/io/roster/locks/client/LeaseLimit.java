@@ -7,8 +7,7 @@ import java.util.UUID;
 
 /**
  * Checks a duration against the maximum lease duration of the lock service. The check
- * renews a lease that does not exist, and therefore changes nothing. Intended for
- * internal use by Roster.
+ * renews a lease that does not exist, and therefore changes nothing.
  */
 public final class LeaseLimit {
 
@@ -18,15 +17,12 @@ public final class LeaseLimit {
 	}
 
 	/**
-	 * Asks the lock service whether a duration is too long for a lease. A rejection
-	 * counts only if a second request with a zero duration passes, because an old lock
-	 * service rejects any duration. Blocks for at most a few seconds.
+	 * Asks the lock service whether a duration is too long for a lease. Blocks for at most a few seconds.
 	 * @param client the lock client to use
 	 * @param duration the lease duration to check
 	 * @return the explanation of the lock service, or empty if it accepts the duration or
 	 * the client was closed meanwhile
-	 * @throws LockException if the result is unknown, because a request fails or the zero
-	 * duration is rejected too
+	 * @throws LockException if the result is unknown, because the request fails
 	 * @throws InterruptedException if the thread is interrupted
 	 */
 	public static Optional<String> findViolation(LockClient client, Duration duration) throws InterruptedException {
@@ -47,9 +43,7 @@ public final class LeaseLimit {
 		if (response.status() == ServiceResponse.GONE) {
 			return Optional.empty();
 		}
-		// An old lock service rejects this request with any duration.
-		if (response.status() == ServiceResponse.INVALID
-				&& renewUnknownLease(client, Duration.ZERO).status() == ServiceResponse.GONE) {
+		if (response.status() == ServiceResponse.INVALID) {
 			return Optional.of(response.explanation());
 		}
 		throw response.toException();

@@ -121,8 +121,7 @@ public final class TaskScope {
 	}
 
 	/**
-	 * Warns if the refusal for a task's lock or claims names another application. Older
-	 * clients and older lock services name none.
+	 * Warns if the refusal for a task's lock or claims names another application.
 	 */
 	void warnIfLostToOtherApplication(String lock, ServiceResponse refusal) {
 		String winner = refusal.text("application");

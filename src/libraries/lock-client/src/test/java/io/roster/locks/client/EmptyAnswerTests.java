@@ -60,7 +60,7 @@ class EmptyAnswerTests {
 		}
 	}
 
-	/** A replica of 0.1.0-preview.2 that stops answers 202 without a body. */
+	/** The first replica answers 202 without a body, which confirms nothing. */
 	@Test
 	void anExtendGoesOnAtTheNextReplica() throws Exception {
 		try (ServerSocket stopping = new ServerSocket(0, 5, InetAddress.getByName("127.0.0.1"));

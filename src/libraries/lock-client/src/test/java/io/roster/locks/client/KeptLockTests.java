@@ -52,7 +52,7 @@ class KeptLockTests {
 		assertThat(methods()).containsExactly("PUT", "POST");
 	}
 
-	/** A service of an older version knows no lease that ends later. */
+	/** The service rejects the last renewal, which would have set the end of the lease. */
 	@Test
 	void isGivenBackWhenItsTimeHasPassed() throws Exception {
 		assertGivenBackAfterItsTime(answers(400, "{}"));
