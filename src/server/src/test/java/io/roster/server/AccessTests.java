@@ -44,7 +44,7 @@ class AccessTests {
 						.map((property) -> "--" + property)
 						.toArray(String[]::new))) {
 			new EndpointCalls(context, issuer).verify(deeds);
-			assertThat(context.containsBean("lockClient")).as("a client of another lock service").isFalse();
+			assertThat(context.containsBean("rosterLockClient")).as("a client of another lock service").isFalse();
 			URI unknown = URI.create(context.getEnvironment()
 				.resolvePlaceholders("http://127.0.0.1:${local.server.port}/v3/api-docs/unknown"));
 			assertThat(((HttpURLConnection) unknown.toURL().openConnection()).getResponseCode())

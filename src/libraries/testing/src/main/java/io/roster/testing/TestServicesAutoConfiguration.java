@@ -1,6 +1,5 @@
 package io.roster.testing;
 
-import java.util.Map;
 import java.util.Optional;
 
 import io.roster.config.spring.ImportedConfig;
@@ -10,7 +9,6 @@ import io.roster.discovery.spring.registration.RosterRegistrationAutoConfigurati
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.utils.ZKPaths;
 
-import org.springframework.beans.factory.config.BeanFactoryPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProperty;
@@ -53,20 +51,6 @@ public final class TestServicesAutoConfiguration {
 				environment.getProperty("spring.application.name", "application"));
 		String root = environment.getProperty("spring.cloud.zookeeper.config.root", "config");
 		return new TestConfig(client, ZKPaths.makePath(root, name), imported);
-	}
-
-	/**
-	 * Creates a post-processor that registers the bean names of earlier releases as
-	 * aliases, unless those names are taken.
-	 */
-	@Bean
-	static BeanFactoryPostProcessor rosterTestAliases() {
-		return (beans) -> Map.of("rosterTestServices", "testServices", "rosterTestConfig", "testConfig")
-			.forEach((name, alias) -> {
-				if (beans.containsBeanDefinition(name) && !beans.containsBean(alias)) {
-					beans.registerAlias(name, alias);
-				}
-			});
 	}
 
 }

@@ -15,8 +15,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import org.springframework.beans.factory.ObjectProvider;
-import org.springframework.beans.factory.config.BeanDefinition;
-import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
@@ -24,11 +22,8 @@ import org.springframework.cloud.zookeeper.CuratorFrameworkCustomizer;
 import org.springframework.cloud.zookeeper.ZookeeperAutoConfiguration;
 import org.springframework.cloud.zookeeper.ZookeeperProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
-import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
-import org.springframework.core.type.AnnotationMetadata;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the ZooKeeper connection. A process
@@ -37,14 +32,9 @@ import org.springframework.core.type.AnnotationMetadata;
  */
 @AutoConfiguration(after = ZookeeperAutoConfiguration.class)
 @ConditionalOnBean({ CuratorFramework.class, ZookeeperProperties.class })
-@Import(CoordinationAutoConfiguration.ReleasedBeanName.class)
 public final class CoordinationAutoConfiguration {
 
 	private static final Logger logger = LoggerFactory.getLogger(CoordinationAutoConfiguration.class);
-
-	private static final String BEAN_NAME = "rosterCoordination";
-
-	private static final String RELEASED_NAME = "coordination";
 
 	/**
 	 * Creates a customizer that validates the connect string, makes the client wait for
@@ -68,7 +58,7 @@ public final class CoordinationAutoConfiguration {
 	 * open by default. Logs a warning if the client does not use the configured connect
 	 * string, unless it comes from an import or there is an {@link EnsembleProvider}.
 	 */
-	@Bean(name = BEAN_NAME, destroyMethod = "close")
+	@Bean(destroyMethod = "close")
 	@ConditionalOnMissingBean
 	Coordination rosterCoordination(CuratorFramework client, ObjectProvider<ZnodeAccess> access,
 			ObjectProvider<ClientTls> tls, ObjectProvider<ConfigMirrors> imported, ZookeeperProperties properties,
@@ -103,25 +93,6 @@ public final class CoordinationAutoConfiguration {
 							+ "spring.cloud.zookeeper.connect-string={}. Give both the address of Roster's ensemble",
 					actual, configured);
 		}
-	}
-
-	/**
-	 * Registers the {@link Coordination} bean under the name that it had in earlier
-	 * releases, with the current name as an alias, unless the application uses the
-	 * earlier name itself.
-	 */
-	static final class ReleasedBeanName implements ImportBeanDefinitionRegistrar {
-
-		@Override
-		public void registerBeanDefinitions(AnnotationMetadata metadata, BeanDefinitionRegistry registry) {
-			if (registry.containsBeanDefinition(BEAN_NAME) && !registry.isBeanNameInUse(RELEASED_NAME)) {
-				BeanDefinition definition = registry.getBeanDefinition(BEAN_NAME);
-				registry.removeBeanDefinition(BEAN_NAME);
-				registry.registerBeanDefinition(RELEASED_NAME, definition);
-				registry.registerAlias(RELEASED_NAME, BEAN_NAME);
-			}
-		}
-
 	}
 
 }

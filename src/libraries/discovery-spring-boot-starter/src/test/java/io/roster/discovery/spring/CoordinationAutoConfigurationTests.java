@@ -40,13 +40,7 @@ class CoordinationAutoConfigurationTests {
 	}
 
 	@Test
-	void theReleasedBeanNameResolves() {
-		this.runner.run(
-				(context) -> assertThat(context).getBean("coordination").isSameAs(context.getBean(Coordination.class)));
-	}
-
-	@Test
-	void theApplicationMayUseTheReleasedBeanName() {
+	void theApplicationMayUseTheBeanNameWithoutThePrefix() {
 		this.runner.withBean("coordination", String.class, () -> "own")
 			.run((context) -> assertThat(context).hasSingleBean(Coordination.class)
 				.getBean("coordination")

@@ -5,7 +5,6 @@ import java.util.List;
 import io.roster.coordination.Coordination;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
-import io.roster.discovery.spring.clientfactory.ClientFactoryAutoConfiguration;
 import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import io.roster.discovery.spring.registration.CuratorDiscoveryAdapter;
 import io.roster.discovery.spring.registration.InstanceAddress;
@@ -130,13 +129,6 @@ class RosterDiscoveryAutoConfigurationTests {
 	void beansOfTheApplicationWin() {
 		this.runner.withUserConfiguration(OwnCoordination.class)
 			.run((context) -> assertThat(context).hasSingleBean(Coordination.class).hasBean("ownCoordination"));
-	}
-
-	@Test
-	@Tag("slow")
-	void anApplicationMayExcludeTheReleasedClientFactoryAutoConfiguration() {
-		this.runner.withPropertyValues("spring.autoconfigure.exclude=" + ClientFactoryAutoConfiguration.class.getName())
-			.run((context) -> assertThat(context).hasNotFailed().hasSingleBean(ServiceBalancers.class));
 	}
 
 	@Test

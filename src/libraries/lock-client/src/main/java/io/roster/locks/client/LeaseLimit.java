@@ -17,7 +17,8 @@ public final class LeaseLimit {
 	}
 
 	/**
-	 * Asks the lock service whether a duration is too long for a lease. Blocks for at most a few seconds.
+	 * Asks the lock service whether a duration is too long for a lease. Blocks for at
+	 * most a few seconds.
 	 * @param client the lock client to use
 	 * @param duration the lease duration to check
 	 * @return the explanation of the lock service, or empty if it accepts the duration or

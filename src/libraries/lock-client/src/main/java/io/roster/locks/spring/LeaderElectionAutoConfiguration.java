@@ -14,7 +14,6 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for {@link LeaderElections}: one election
@@ -23,7 +22,6 @@ import org.springframework.context.annotation.Import;
 @AutoConfiguration(after = LockClientAutoConfiguration.class)
 @ConditionalOnBean(LockClient.class)
 @EnableConfigurationProperties(LeaderElectionProperties.class)
-@Import(ReleasedBeanNames.class)
 public final class LeaderElectionAutoConfiguration {
 
 	/**

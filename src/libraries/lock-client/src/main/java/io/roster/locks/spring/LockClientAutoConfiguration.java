@@ -30,7 +30,6 @@ import org.springframework.boot.ssl.SslOptions;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.env.Environment;
 
 /**
@@ -42,7 +41,6 @@ import org.springframework.core.env.Environment;
 @AutoConfiguration
 @ConditionalOnBooleanProperty(name = "roster.locks.client.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(LockClientProperties.class)
-@Import(ReleasedBeanNames.class)
 public final class LockClientAutoConfiguration {
 
 	/**

@@ -41,6 +41,8 @@ final class LockClientStopOrder implements SmartLifecycle {
 	private static final List<String> PASSIVE_BEANS = List.of("lockClientHealthIndicator", "rosterLeaderElections",
 			"rosterLockRegistry");
 
+	private static final String CALLS_BEAN = "rosterWithLockCalls";
+
 	private final ConfigurableApplicationContext context;
 
 	private final ConfigurableListableBeanFactory beans;
@@ -76,13 +78,12 @@ final class LockClientStopOrder implements SmartLifecycle {
 		}
 		// Create the bean now: a queued task may make the first locked call at a time
 		// when Spring no longer creates beans.
-		String callsBeanName = resolveAlias("rosterWithLockCalls");
-		this.callsToAwait = this.beans.getBean(callsBeanName, RunningCalls.class);
+		this.callsToAwait = this.beans.getBean(CALLS_BEAN, RunningCalls.class);
 		Set<String> neededByClient = new HashSet<>();
-		addWithDependencies(callsBeanName, neededByClient);
+		addWithDependencies(CALLS_BEAN, neededByClient);
 		for (String name : singletonsBackToFirstExecutor()) {
 			if (!neededByClient.contains(name)) {
-				this.beans.registerDependentBean(callsBeanName, name);
+				this.beans.registerDependentBean(CALLS_BEAN, name);
 			}
 		}
 	}
@@ -124,16 +125,7 @@ final class LockClientStopOrder implements SmartLifecycle {
 	}
 
 	private boolean isInjected(String name) {
-		List<String> passive = PASSIVE_BEANS.stream().map(this::resolveAlias).toList();
-		List<String> dependents = List.of(this.beans.getDependentBeans(resolveAlias(name)));
-		return !passive.containsAll(dependents);
-	}
-
-	/** When asked for the aliases of an alias, Spring lists the original name first. */
-	private String resolveAlias(String name) {
-		String[] aliases = this.beans.getAliases(name);
-		boolean isAlias = aliases.length > 0 && !this.beans.containsBeanDefinition(name);
-		return isAlias ? aliases[0] : name;
+		return !PASSIVE_BEANS.containsAll(List.of(this.beans.getDependentBeans(name)));
 	}
 
 	private void addWithDependencies(String name, Set<String> names) {

@@ -12,7 +12,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.integration.support.locks.DistributedLock;
 import org.springframework.integration.support.locks.LockRegistry;
@@ -27,7 +26,6 @@ import org.springframework.integration.support.locks.LockRegistry;
 @ConditionalOnClass(DistributedLock.class)
 @ConditionalOnBean(LockClient.class)
 @ConditionalOnProperty(name = "roster.locks.registry", havingValue = "http", matchIfMissing = true)
-@Import(ReleasedBeanNames.class)
 public final class LockRegistryAutoConfiguration {
 
 	private static final Logger log = LoggerFactory.getLogger(LockRegistryAutoConfiguration.class);

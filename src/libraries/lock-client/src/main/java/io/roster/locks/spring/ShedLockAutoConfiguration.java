@@ -15,7 +15,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 
 /**
@@ -30,7 +29,6 @@ import org.springframework.core.Ordered;
 @ConditionalOnBean(LockClient.class)
 @ConditionalOnBooleanProperty(name = "roster.locks.shedlock.enabled", matchIfMissing = true)
 @EnableConfigurationProperties(ShedLockProperties.class)
-@Import(ReleasedBeanNames.class)
 public final class ShedLockAutoConfiguration {
 
 	private static final Logger log = LoggerFactory.getLogger(ShedLockAutoConfiguration.class);

@@ -35,7 +35,7 @@ import org.springframework.core.type.AnnotationMetadata;
  * rather than running without its lock.
  */
 @AutoConfiguration
-@Import({ WithLockAutoConfiguration.Proxies.class, ReleasedBeanNames.class })
+@Import(WithLockAutoConfiguration.Proxies.class)
 public final class WithLockAutoConfiguration {
 
 	/**

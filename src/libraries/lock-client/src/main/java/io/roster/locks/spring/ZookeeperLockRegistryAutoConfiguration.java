@@ -14,7 +14,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
-import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
@@ -32,7 +31,6 @@ import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
 @ConditionalOnBean(CuratorFramework.class)
 @ConditionalOnProperty(name = "roster.locks.registry", havingValue = "zookeeper", matchIfMissing = true)
 @EnableConfigurationProperties(LockRegistryProperties.class)
-@Import(ReleasedBeanNames.class)
 public final class ZookeeperLockRegistryAutoConfiguration {
 
 	private static final Logger log = LoggerFactory.getLogger(ZookeeperLockRegistryAutoConfiguration.class);

@@ -52,7 +52,9 @@ class KeptLockTests {
 		assertThat(methods()).containsExactly("PUT", "POST");
 	}
 
-	/** The service rejects the last renewal, which would have set the end of the lease. */
+	/**
+	 * The service rejects the last renewal, which would have set the end of the lease.
+	 */
 	@Test
 	void isGivenBackWhenItsTimeHasPassed() throws Exception {
 		assertGivenBackAfterItsTime(answers(400, "{}"));

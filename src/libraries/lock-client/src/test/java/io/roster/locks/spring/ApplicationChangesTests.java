@@ -33,7 +33,6 @@ import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.concurrent.ThreadPoolTaskExecutor;
-import org.springframework.util.StringUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
@@ -52,16 +51,12 @@ class ApplicationChangesTests {
 		.withConfiguration(AutoConfigurations.of(LockClientAutoConfiguration.class, WithLockAutoConfiguration.class,
 				LockRegistryAutoConfiguration.class, LeaderElectionAutoConfiguration.class));
 
-	@ParameterizedTest
-	@ValueSource(strings = { "lockClient", "lockRegistry", "lockProvider", "leaderElections", "withLockCalls" })
-	void beanNameOfEarlierReleasesIsKeptUnlessTheApplicationUsesIt(String name) {
-		ApplicationContextRunner all = this.runner
-			.withConfiguration(AutoConfigurations.of(ShedLockAutoConfiguration.class));
-		String prefixed = "roster" + StringUtils.capitalize(name);
-		all.withBean(name, String.class, () -> "own")
-			.run((context) -> assertThat(context).hasBean(prefixed).getBean(name).isEqualTo("own"));
-		all.run((context) -> assertThat(context.getBean(name)).isSameAs(context.getBean(prefixed)));
-		all.run((context) -> assertThat(context.getBeanDefinitionNames()).contains(name));
+	@Test
+	void theApplicationMayUseBeanNamesWithoutThePrefix() {
+		this.runner.withBean("lockClient", String.class, () -> "own").run((context) -> {
+			assertThat(context).getBeanNames(LockClient.class).containsExactly("rosterLockClient");
+			assertThat(context).doesNotHaveBean("lockRegistry").getBean("lockClient").isEqualTo("own");
+		});
 	}
 
 	@Test

@@ -330,7 +330,7 @@ class LockClientAutoConfigurationTests {
 	@Test
 	void withoutShedLockOrWithAProviderOfTheApplicationThereIsNone() {
 		this.runner.withClassLoader(new FilteredClassLoader(LockProvider.class))
-			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean("lockProvider"));
+			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean("rosterLockProvider"));
 		this.runner.withPropertyValues("roster.locks.shedlock.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean(LockProvider.class));
 		this.runner.withBean("own", LockProvider.class, () -> (configuration) -> Optional.empty())
@@ -363,7 +363,7 @@ class LockClientAutoConfigurationTests {
 					assertThat(elections.leadership("boss")).contains(told[0].granted.get(0));
 					assertThat(elections.isLeader("another")).isFalse();
 					SimpleMeterRegistry meters = new SimpleMeterRegistry();
-					context.getBean("leaderElectionMetrics", MeterBinder.class).bindTo(meters);
+					context.getBean("rosterLeaderElectionMetrics", MeterBinder.class).bindTo(meters);
 					assertThat(meters.get("roster.locks.client.leader").tag("lock", "boss").gauge().value()).isOne();
 					assertThat(told[0].revoked).isEmpty();
 					assertThat(keepsTheProcessAlive()).isTrue();

@@ -97,9 +97,6 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 			// lists a manually registered singleton after all defined beans.
 			SchedulingConfigurer configurer = this::wrapScheduler;
 			this.beans.registerSingleton("rosterWithLockDueTimes", configurer);
-			if (!this.beans.containsBean("withLockDueTimes")) {
-				this.beans.registerAlias("rosterWithLockDueTimes", "withLockDueTimes");
-			}
 		}
 	}
 
