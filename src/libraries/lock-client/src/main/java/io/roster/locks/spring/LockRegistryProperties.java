@@ -13,25 +13,13 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * has such a connection and spring-integration-zookeeper, otherwise http
  * @param root the znode that contains the locks. The lock service and applications that
  * take locks over their own ZooKeeper connection must use the same root
- * @param zookeeper settings for roster.locks.registry=zookeeper
  */
 @ConfigurationProperties("roster.locks")
-record LockRegistryProperties(@Nullable Kind registry, @DefaultValue("/locks") String root,
-		@DefaultValue Zookeeper zookeeper) {
+record LockRegistryProperties(@Nullable Kind registry, @DefaultValue("/locks") String root) {
 
 	enum Kind {
 
 		HTTP, ZOOKEEPER
-
-	}
-
-	/**
-	 * Settings for {@code roster.locks.registry=zookeeper}.
-	 *
-	 * @param cacheCapacity has no effect, because the LockRegistry keeps only held locks
-	 * in memory
-	 */
-	record Zookeeper(@DefaultValue("100000") int cacheCapacity) {
 
 	}
 
