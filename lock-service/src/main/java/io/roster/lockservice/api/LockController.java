@@ -108,7 +108,7 @@ class LockController {
 		boolean matchLockNames = search != null;
 		String filter = matchLockNames ? search : owner;
 		return this.answers.respond(this.locks.locks(filter, matchLockNames, maxResults),
-				(list) -> ok.<Object>body(TaskApplications.addTo(list, this.locks)));
+				(list) -> ok.<Object>body(list));
 	}
 
 	private ResponseEntity.BodyBuilder createOkResponse() {
@@ -142,7 +142,7 @@ class LockController {
 		int maxResults = (int) RequestText.parseNumber("limit", limit, Integer.MAX_VALUE, 1, MAX_LIMIT);
 		ResponseEntity.BodyBuilder ok = createOkResponse();
 		return this.answers.respond(this.locks.view(lock, maxResults),
-				(view) -> ok.<Object>body(TaskApplications.addTo(requester.conceal(view), this.locks)));
+				(view) -> ok.<Object>body(requester.conceal(view)));
 	}
 
 	/**

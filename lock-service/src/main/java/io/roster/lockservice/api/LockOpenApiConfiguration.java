@@ -8,7 +8,6 @@ import io.swagger.v3.oas.models.media.ArraySchema;
 import io.swagger.v3.oas.models.media.IntegerSchema;
 import io.swagger.v3.oas.models.media.Schema;
 import io.swagger.v3.oas.models.media.StringSchema;
-import org.jspecify.annotations.Nullable;
 import org.springdoc.core.customizers.GlobalOpenApiCustomizer;
 
 import org.springframework.context.annotation.Bean;
@@ -29,24 +28,6 @@ class LockOpenApiConfiguration {
 	@Bean
 	GlobalOpenApiCustomizer lockProblemMembers() {
 		return LockOpenApiConfiguration::addProblemMembers;
-	}
-
-	/** Documents the field that {@link TaskApplications} adds. */
-	@Bean
-	GlobalOpenApiCustomizer lockTaskApplications() {
-		return (document) -> {
-			if (document.getPaths().containsKey(LeaseRoute.MULTI_LOCKS)) {
-				addApplication(document.getComponents().getSchemas().get("LockSummary"));
-				addApplication(document.getComponents().getSchemas().get("LockView"));
-			}
-		};
-	}
-
-	private static void addApplication(@Nullable Schema<?> lock) {
-		if (lock != null) {
-			lock.addProperty("application", new StringSchema()
-				.description("The application with the last claim of the scheduled task, if the claim says so."));
-		}
 	}
 
 	private static void addProblemMembers(OpenAPI document) {

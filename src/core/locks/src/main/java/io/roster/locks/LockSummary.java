@@ -16,26 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param match the place of the owner that was searched for; absent without a search
  * @param task the scheduled task whose claims the lock stores, with its last due time;
  * absent for an ordinary lock
+ * @param application the application with the last claim of the scheduled task; absent
+ * for an ordinary lock, or if the claim names none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LockSummary(String name, LockKind kind, int holders, int waiters, @Nullable String holder,
-		@Nullable Long heldMs, @Nullable Long waitingMs, @Nullable Match match, @Nullable ClaimedTask task) {
-
-	/**
-	 * Creates the summary of an ordinary lock.
-	 * @param name the name of the lock
-	 * @param kind the kind of the lock
-	 * @param holders the number of holders
-	 * @param waiters the number of waiters
-	 * @param holder the owner or the principal of the first holder
-	 * @param heldMs how long the first holder has held the lock
-	 * @param waitingMs how long the first waiter has waited
-	 * @param match the place of the owner that was searched for
-	 */
-	public LockSummary(String name, LockKind kind, int holders, int waiters, @Nullable String holder,
-			@Nullable Long heldMs, @Nullable Long waitingMs, @Nullable Match match) {
-		this(name, kind, holders, waiters, holder, heldMs, waitingMs, match, null);
-	}
+		@Nullable Long heldMs, @Nullable Long waitingMs, @Nullable Match match, @Nullable ClaimedTask task,
+		@Nullable String application) {
 
 	/**
 	 * The place in the queue that matches a search for an owner. If several owners match,

@@ -19,10 +19,12 @@ import org.jspecify.annotations.Nullable;
  * @param waiters the waiters, in queue order; may be a {@link LazyList}
  * @param task the scheduled task whose claims the lock stores, with its last due time;
  * absent for an ordinary lock
+ * @param application the application with the last claim of the scheduled task; absent
+ * for an ordinary lock, or if the claim names none
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record LockView(String name, LockKind kind, int permits, String revision, List<Place> holders,
-		List<Place> waiters, @Nullable ClaimedTask task) {
+		List<Place> waiters, @Nullable ClaimedTask task, @Nullable String application) {
 
 	/**
 	 * Wraps the holders and waiters in unmodifiable views without copying them, so that a
@@ -34,20 +36,6 @@ public record LockView(String name, LockKind kind, int permits, String revision,
 	}
 
 	/**
-	 * Creates the view of an ordinary lock.
-	 * @param name the name of the lock
-	 * @param kind the kind of the lock
-	 * @param permits the number of permits
-	 * @param revision identifies this state of all locks
-	 * @param holders the holders
-	 * @param waiters the waiters, in queue order
-	 */
-	public LockView(String name, LockKind kind, int permits, String revision, List<Place> holders,
-			List<Place> waiters) {
-		this(name, kind, permits, revision, holders, waiters, null);
-	}
-
-	/**
 	 * Returns a view of this queue with the given function applied to each holder and
 	 * waiter, for example to hide details that a caller may not see.
 	 * @param form the function to apply each time a place is read
@@ -56,7 +44,7 @@ public record LockView(String name, LockKind kind, int permits, String revision,
 	public LockView seen(UnaryOperator<Place> form) {
 		return new LockView(this.name, this.kind, this.permits, this.revision,
 				new LazyList<>(this.holders, (place, index) -> form.apply(place)),
-				new LazyList<>(this.waiters, (place, index) -> form.apply(place)), this.task);
+				new LazyList<>(this.waiters, (place, index) -> form.apply(place)), this.task, this.application);
 	}
 
 }

@@ -143,8 +143,9 @@ public final class QueueViews {
 			QueueNode waiter = first.get(first.size() - 1);
 			waitingMs = ageMillis(waiter, false);
 		}
+		ClaimedTask task = queue.task();
 		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(), holderName, heldMs,
-				waitingMs, match, queue.task());
+				waitingMs, match, task, (task != null) ? queue.application() : null);
 	}
 
 	private long ageMillis(QueueNode node, boolean holds) {
@@ -186,13 +187,14 @@ public final class QueueViews {
 	public LockView lock(String lock, int limit) {
 		LockQueue queue = this.queues.find(lock);
 		if (queue == null) {
-			return new LockView(lock, LockKind.MUTEX, 1, revision(), List.of(), List.of());
+			return new LockView(lock, LockKind.MUTEX, 1, revision(), List.of(), List.of(), null, null);
 		}
+		ClaimedTask task = queue.task();
 		return new LockView(lock, queue.kind(), queue.permits(), revision(),
 				new LazyList<>(truncate(queue.holderNodes(), limit), (node, index) -> place(node, true, 0)),
 				new LazyList<>(truncate(queue.waiterNodes(), limit),
 						(node, index) -> place(node, false, queue.holders() + index)),
-				queue.task());
+				task, (task != null) ? queue.application() : null);
 	}
 
 	private static Collection<QueueNode> truncate(Collection<QueueNode> nodes, int limit) {

@@ -96,12 +96,13 @@ final class ModelQueue {
 
 	LockSummary summary() {
 		int holders = holders().size();
-		return new LockSummary(this.lock, kind(), holders, this.places.size() - holders, null, null, null, null);
+		return new LockSummary(this.lock, kind(), holders, this.places.size() - holders, null, null, null, null, null,
+				null);
 	}
 
 	LockView view(long revision, long now) {
-		return new LockView(this.lock, kind(), this.permits, Long.toString(revision), show(true, now),
-				show(false, now));
+		return new LockView(this.lock, kind(), this.permits, Long.toString(revision), show(true, now), show(false, now),
+				null, null);
 	}
 
 	List<Place> show(boolean holding, long now) {
