@@ -23,10 +23,5 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
-    <!-- Only for LockNames.checkReadable. -->
-    <dependency>
-      <groupId>io.roster</groupId>
-      <artifactId>roster-coordination</artifactId>
-    </dependency>
   </dependencies>
 </project>

@@ -23,13 +23,6 @@
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-locks</artifactId>
-      <exclusions>
-        <!-- The HTTP client needs no ZooKeeper, because the service validates lock names. -->
-        <exclusion>
-          <groupId>io.roster</groupId>
-          <artifactId>roster-coordination</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>

@@ -3,11 +3,8 @@ package io.roster.locks;
 import java.util.HexFormat;
 import java.util.UUID;
 
-import io.roster.coordination.ReadableNames;
-
 /**
- * Validates and converts lock names and lease ids. Only {@link #checkReadable} requires
- * {@code roster-coordination}, which is not a dependency of {@code roster-lock-client}.
+ * Validates and converts lock names and lease ids.
  */
 public final class LockNames {
 
@@ -90,23 +87,6 @@ public final class LockNames {
 	private static InvalidLockRequestException invalidZnodeName(String lock, String reason, int position) {
 		return new InvalidLockRequestException("lock", "ZooKeeper does not take this name of a lock: "
 				+ "Invalid path string \"/" + lock + "\" caused by " + reason + " @" + position);
-	}
-
-	/**
-	 * Checks that people can visually distinguish a lock name from other names: it must
-	 * be in Unicode normalization form C, and have no invisible characters except inner
-	 * spaces. This check applies to calls that may create a lock. Locks created by other
-	 * clients can be read and ended regardless of their names.
-	 * @param lock the name of the lock
-	 * @throws InvalidLockRequestException if the name could be mistaken for another name
-	 */
-	public static void checkReadable(String lock) {
-		try {
-			ReadableNames.check("the name of a lock", lock);
-		}
-		catch (IllegalArgumentException ex) {
-			throw new InvalidLockRequestException("lock", String.valueOf(ex.getMessage()));
-		}
 	}
 
 	/**

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 
 import io.roster.duration.Durations;
+import io.roster.coordination.ReadableNames;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.Claim;
 import io.roster.locks.InvalidLockRequestException;
@@ -139,12 +140,19 @@ public record LockLimits(Duration minTtl, Duration maxTtl, Duration maxWait, int
 	}
 
 	/**
-	 * Validates the name of a lock that the call may create, which must also pass
-	 * {@link LockNames#checkReadable}, and returns the name in its stored form.
+	 * Validates the name of a lock that the call may create, and returns the name in its
+	 * stored form. People must be able to tell such a name from other names: see
+	 * {@link ReadableNames}. Locks of other clients can be read and ended regardless of
+	 * their names.
 	 */
 	String checkNewLock(String lock) {
 		String stored = checkLock(lock);
-		LockNames.checkReadable(stored);
+		try {
+			ReadableNames.check("the name of a lock", stored);
+		}
+		catch (IllegalArgumentException ex) {
+			throw new InvalidLockRequestException("lock", String.valueOf(ex.getMessage()));
+		}
 		return stored;
 	}
 
