@@ -226,7 +226,7 @@ class EurekaListTests {
 
 	private static EurekaInstance instance(String service, String id, int number, InstanceStatus status) {
 		Instance instance = new Instance(id, service, null, "/servers/" + id, "127.0.0.1", number + 1, false, status,
-				Map.of(), null, Layout.SEQUENTIAL, number, null, null, false);
+				Map.of(), null, Layout.SEQUENTIAL, number, null, null, false, null);
 		return EurekaInstance.of(instance, 0, EurekaInstance.generateFields(instance, "127.0.0.1", number + 1), null,
 				EurekaInstance.ADDED);
 	}

@@ -69,7 +69,7 @@ class EurekaRegistrationFuzzTests {
 		InstanceData data = InstanceFormat.read(InstanceFormat.write(said.service(), "id", Instant.EPOCH, said.data()));
 		assertThat(data).isEqualTo(said.data());
 		Instance instance = new Instance("a", said.service(), null, "/servers/a", data.address(), data.port(),
-				data.secure(), data.status(), data.metadata(), null, Layout.SEQUENTIAL, 1, null, null, false);
+				data.secure(), data.status(), data.metadata(), null, Layout.SEQUENTIAL, 1, null, null, false, null);
 		EurekaInstance shown = EurekaInstance.of(instance, 0, (ObjectNode) said.fields(), null, EurekaInstance.ADDED);
 		EurekaList list = new EurekaList();
 		list.applyChanges(List.of(), List.of(shown), 0);

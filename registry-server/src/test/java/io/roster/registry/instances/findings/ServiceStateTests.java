@@ -175,7 +175,7 @@ class ServiceStateTests {
 	private Instance instance(String id, InstanceStatus status, Map<String, String> metadata) {
 		Instance before = this.instances.get(id);
 		return new Instance(id, "shop", null, "/servers/" + id, address(id), 80, false, status, metadata,
-				(before != null) ? before.registeredAt() : this.now, Layout.SEQUENTIAL, 1, null, null, false);
+				(before != null) ? before.registeredAt() : this.now, Layout.SEQUENTIAL, 1, null, null, false, null);
 	}
 
 	private void remove(String id, Cause cause) {

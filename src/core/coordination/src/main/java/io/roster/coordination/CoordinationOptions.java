@@ -32,22 +32,12 @@ public record CoordinationOptions(LongSupplier ticker, Duration heartbeat, Znode
 	}
 
 	/**
-	 * Creates options without TLS.
-	 * @param ticker a monotonic clock in nanoseconds
-	 * @param heartbeat the idle time after which a mirror checks the server
-	 * @param access the credentials of this process and the ACLs of the znodes it creates
-	 */
-	public CoordinationOptions(LongSupplier ticker, Duration heartbeat, ZnodeAccess access) {
-		this(ticker, heartbeat, access, null);
-	}
-
-	/**
 	 * Creates options without credentials or TLS.
 	 * @param ticker a monotonic clock in nanoseconds
 	 * @param heartbeat the idle time after which a mirror checks the server
 	 */
 	public CoordinationOptions(LongSupplier ticker, Duration heartbeat) {
-		this(ticker, heartbeat, ZnodeAccess.open());
+		this(ticker, heartbeat, ZnodeAccess.open(), null);
 	}
 
 	/**

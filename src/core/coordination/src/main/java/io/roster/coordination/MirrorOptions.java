@@ -27,20 +27,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @param ownSessionOnly whether to keep only the nodes of this process's session
 	 */
 	public MirrorOptions(boolean data, boolean ownSessionOnly) {
-		this(data, ownSessionOnly, null, false);
-	}
-
-	/**
-	 * Creates options without a limit on the size of the data.
-	 * @param data whether to read the data and stat of every node
-	 * @param ownSessionOnly whether to keep only the nodes of this process's session
-	 * @param partOf the function that maps the name of a child of the root to its part,
-	 * or {@code null} to read everything
-	 * @param watchesParts whether each part has its own watch
-	 */
-	public MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable UnaryOperator<String> partOf,
-			boolean watchesParts) {
-		this(data, ownSessionOnly, partOf, watchesParts, Integer.MAX_VALUE);
+		this(data, ownSessionOnly, null, false, Integer.MAX_VALUE);
 	}
 
 	/**
@@ -79,7 +66,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions onDemand(UnaryOperator<String> partOf) {
-		return new MirrorOptions(true, false, partOf, false);
+		return new MirrorOptions(true, false, partOf, false, Integer.MAX_VALUE);
 	}
 
 	/**
@@ -90,7 +77,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions subtreesOnDemand() {
-		return new MirrorOptions(true, false, UnaryOperator.identity(), true);
+		return new MirrorOptions(true, false, UnaryOperator.identity(), true, Integer.MAX_VALUE);
 	}
 
 	/**

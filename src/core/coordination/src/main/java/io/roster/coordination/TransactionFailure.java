@@ -36,16 +36,4 @@ public final class TransactionFailure {
 		return KeeperException.create(Code.get(rc));
 	}
 
-	/**
-	 * Creates the exception for a failed synchronous transaction.
-	 * @param operations the operations that were sent
-	 * @param failure the exception thrown by ZooKeeper's client, which becomes the cause
-	 * @return an exception as described for {@link #of(List, int, List)}
-	 */
-	public static KeeperException of(List<Op> operations, KeeperException failure) {
-		KeeperException named = of(operations, failure.code().intValue(), failure.getResults());
-		named.initCause(failure);
-		return named;
-	}
-
 }

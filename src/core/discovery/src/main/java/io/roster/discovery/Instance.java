@@ -72,17 +72,6 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 	private static final int DEFAULT_WEIGHT = 1;
 
 	/**
-	 * Creates an instance with the default URI template.
-	 */
-	public Instance(String id, String name, @Nullable Integer sequence, String path, @Nullable String address,
-			@Nullable Integer port, boolean secure, InstanceStatus status, Map<String, String> metadata,
-			@Nullable Instant registeredAt, Layout layout, long czxid, @Nullable String registrationId,
-			@Nullable Instant registrationTime, boolean suspect) {
-		this(id, name, sequence, path, address, port, secure, status, metadata, registeredAt, layout, czxid,
-				registrationId, registrationTime, suspect, null);
-	}
-
-	/**
 	 * Creates an instance from its registered data and the details of its znode.
 	 * @param id the name of the znode
 	 * @param name the name of the service
@@ -101,7 +90,7 @@ public record Instance(String id, String name, @Nullable Integer sequence, Strin
 			@Nullable Instant registeredAt, Layout layout, long czxid, @Nullable String registrationId,
 			@Nullable Instant registrationTime, boolean suspect) {
 		return new Instance(id, name, sequence, path, data.address(), data.port(), data.secure(), data.status(),
-				data.metadata(), registeredAt, layout, czxid, registrationId, registrationTime, suspect);
+				data.metadata(), registeredAt, layout, czxid, registrationId, registrationTime, suspect, null);
 	}
 
 	/**

@@ -135,15 +135,4 @@ public record InstanceVersion(Instance instance, long revision) {
 		return czxid() == other.czxid() && path().equals(other.path());
 	}
 
-	/**
-	 * Returns whether both instances have the same address and port. Roster itself does
-	 * not call this method, but it is part of the released API.
-	 * @param other the version to compare with
-	 * @return {@code false} if the endpoints differ, or if either instance has none
-	 */
-	public boolean sameEndpoint(InstanceVersion other) {
-		Endpoint endpoint = endpoint();
-		return endpoint != null && endpoint.equals(other.endpoint());
-	}
-
 }

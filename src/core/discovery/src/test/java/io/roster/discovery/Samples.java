@@ -7,7 +7,7 @@ import java.util.Map;
 
 /**
  * Records in which no component has its default value. They are created by reflection, so
- * that a new component gets a value even though the released constructor still compiles.
+ * that a new component gets a value without a change of the tests.
  */
 public final class Samples {
 

@@ -70,16 +70,6 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	}
 
 	/**
-	 * Creates a request without a principal type. All arguments have the same meaning as
-	 * the record components.
-	 */
-	public AcquireRequest(List<String> locks, UUID lease, @Nullable String owner, Mode mode, Duration ttl,
-			Duration maxWait, Map<String, String> metadata, @Nullable String principal, OnDeadlock onDeadlock,
-			@Nullable String fencingToken) {
-		this(locks, lease, owner, mode, ttl, maxWait, metadata, principal, onDeadlock, fencingToken, null);
-	}
-
-	/**
 	 * Creates a request for a single lock. The request waits even if it causes a
 	 * deadlock.
 	 * @param lock the name of the lock
@@ -93,7 +83,7 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 */
 	public AcquireRequest(String lock, UUID lease, @Nullable String owner, Mode mode, Duration ttl, Duration maxWait,
 			Map<String, String> metadata, @Nullable String principal) {
-		this(List.of(lock), lease, owner, mode, ttl, maxWait, metadata, principal, OnDeadlock.WAIT, null);
+		this(List.of(lock), lease, owner, mode, ttl, maxWait, metadata, principal, OnDeadlock.WAIT, null, null);
 	}
 
 	/**
@@ -123,7 +113,7 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	public static AcquireRequest exclusive(List<String> locks, UUID lease, @Nullable String owner, Duration ttl,
 			Duration maxWait) {
 		return new AcquireRequest(locks, lease, owner, Mode.EXCLUSIVE, ttl, maxWait, Map.of(), null, OnDeadlock.WAIT,
-				null);
+				null, null);
 	}
 
 	/**
@@ -133,7 +123,7 @@ public record AcquireRequest(List<String> locks, UUID lease, @Nullable String ow
 	 */
 	public AcquireRequest by(@Nullable String principal) {
 		return new AcquireRequest(this.locks, this.lease, this.owner, this.mode, this.ttl, this.maxWait, this.metadata,
-				principal, this.onDeadlock, this.fencingToken);
+				principal, this.onDeadlock, this.fencingToken, null);
 	}
 
 	/**

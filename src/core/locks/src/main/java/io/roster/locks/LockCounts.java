@@ -13,14 +13,4 @@ package io.roster.locks;
  */
 public record LockCounts(int locks, int held, int waiting, int tasks) {
 
-	/**
-	 * Creates counts without scheduled tasks.
-	 * @param locks the number of locks that have a znode
-	 * @param held the number of holders
-	 * @param waiting the number of waiters
-	 */
-	public LockCounts(int locks, int held, int waiting) {
-		this(locks, held, waiting, 0);
-	}
-
 }

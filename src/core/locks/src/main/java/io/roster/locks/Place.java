@@ -41,17 +41,6 @@ public record Place(String lock, @Nullable String lease, @Nullable String owner,
 		@Nullable String principalType) {
 
 	/**
-	 * Creates a place without a principal type. All arguments have the same meaning as
-	 * the record components.
-	 */
-	public Place(String lock, @Nullable String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
-			@Nullable String fencingToken, @Nullable String ttl, @Nullable Long expiresInMs, @Nullable String node,
-			ClientKind client, long sinceMs, @Nullable String revoked, @Nullable String principal) {
-		this(lock, lease, owner, mode, state, position, fencingToken, ttl, expiresInMs, node, client, sinceMs, revoked,
-				principal, null);
-	}
-
-	/**
 	 * Returns a copy of this place for callers that are not allowed to use the lease. The
 	 * copy omits the lease id, the fencing token and the znode name, which contains the
 	 * lease id.

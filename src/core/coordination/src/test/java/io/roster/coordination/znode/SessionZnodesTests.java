@@ -38,7 +38,7 @@ class SessionZnodesTests extends ZnodesContract {
 
 	private static Coordination connect(ZnodeAccess access) throws Exception {
 		Coordination connected = Coordination.connect(ensemble.connectString() + "/below", Duration.ofSeconds(10),
-				new CoordinationOptions(System::nanoTime, Duration.ofMillis(100), access));
+				new CoordinationOptions(System::nanoTime, Duration.ofMillis(100), access, null));
 		assertThat(connected.awaitConnected(Duration.ofSeconds(30))).isTrue();
 		connected.ensurePath("/any").get(30, TimeUnit.SECONDS);
 		return connected;

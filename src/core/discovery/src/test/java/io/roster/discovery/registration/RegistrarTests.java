@@ -123,9 +123,10 @@ class RegistrarTests {
 		assertThat(stat.getEphemeralOwner()).isEqualTo(this.application.session());
 		assertThat(this.stranger.checkExists().forPath(this.root).getEphemeralOwner()).isZero();
 		Instance instance = this.application.directory.instances("bikesvc").instances().get(0);
-		assertThat(instance).isEqualTo(new Instance("bikesvc0000000000", "bikesvc", 0, this.root + "/bikesvc0000000000",
-				"127.0.0.1", 8790, false, InstanceStatus.UP, Map.of(), Instant.ofEpochMilli(stat.getCtime()),
-				Layout.SEQUENTIAL, stat.getCzxid(), instance.registrationId(), instance.registrationTime(), false));
+		assertThat(instance)
+			.isEqualTo(new Instance("bikesvc0000000000", "bikesvc", 0, this.root + "/bikesvc0000000000", "127.0.0.1",
+					8790, false, InstanceStatus.UP, Map.of(), Instant.ofEpochMilli(stat.getCtime()), Layout.SEQUENTIAL,
+					stat.getCzxid(), instance.registrationId(), instance.registrationTime(), false, null));
 		assertThat(instance.registrationId())
 			.isEqualTo(InstanceFormat.registrationId(this.stranger.getData().forPath(this.root + "/bikesvc0000000000"))
 				.orElseThrow());

@@ -196,7 +196,7 @@ class AuditTests extends AbstractReplicasTests {
 		UUID second = UUID.randomUUID();
 		CompletableFuture<AcquireResult> next = this.a.acquire(this.lock, second, TestReplica.LONG);
 		this.b.awaitPlaces(this.lock, 2);
-		assertThat(this.b.locks.counts()).isEqualTo(new LockCounts(1, 1, 1));
+		assertThat(this.b.locks.counts()).isEqualTo(new LockCounts(1, 1, 1, 0));
 		// This replica shows the place when the call has begun to wait.
 		this.a.awaitPlaces(this.lock, 2);
 		this.a.release(this.lock, this.lease);

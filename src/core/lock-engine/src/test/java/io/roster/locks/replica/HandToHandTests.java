@@ -56,7 +56,7 @@ class HandToHandTests extends AbstractReplicasTests {
 		assertThat(nodes()).hasSize(2);
 		assertThat(release).isNotDone();
 		assertShows(this.a, this.second, 0);
-		assertThat(this.a.locks.counts()).isEqualTo(new LockCounts(1, 1, 0));
+		assertThat(this.a.locks.counts()).isEqualTo(new LockCounts(1, 1, 0, 0));
 		this.a.link.passRequests();
 		assertThat(TestReplica.get(release)).isEqualTo(ReleaseResult.RELEASED);
 		assertThat(nodes()).singleElement().asString().contains(this.second.toString());
@@ -281,7 +281,7 @@ class HandToHandTests extends AbstractReplicasTests {
 		Awaitility.await()
 			.pollInterval(Duration.ofMillis(5))
 			.atMost(Duration.ofSeconds(30))
-			.until(() -> this.a.locks.counts().equals(new LockCounts(1, 1, 1)));
+			.until(() -> this.a.locks.counts().equals(new LockCounts(1, 1, 1, 0)));
 		assertThat(last).isNotDone();
 		this.a.link.passRequests();
 		assertThat(TestReplica.get(impatient)).isInstanceOf(AcquireResult.Refused.class);

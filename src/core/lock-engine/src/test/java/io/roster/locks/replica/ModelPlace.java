@@ -192,7 +192,8 @@ final class ModelPlace {
 				holds ? token() : null, Durations.format(data().ttl()),
 				ApiDurations.toNonNegativeMillis(expiresAt() - now),
 				"%s%010d".formatted(QueueNodeName.prefix(this.lease, this.kind, mode()), this.sequence),
-				ClientKind.REST, ApiDurations.toNonNegativeMillis(now - this.seenAt), revoked(), data().principal());
+				ClientKind.REST, ApiDurations.toNonNegativeMillis(now - this.seenAt), revoked(), data().principal(),
+				null);
 	}
 
 	String token() {

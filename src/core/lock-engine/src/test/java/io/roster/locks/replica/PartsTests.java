@@ -233,7 +233,7 @@ class PartsTests {
 				{"lock":"bike-7","lease":"id","owner":"alice","mode":"EXCLUSIVE","state":"HELD","position":0,
 				"fencingToken":"4294967311","ttl":"30s","expiresInMs":29990}"""));
 		JsonNode place = tree(new Place("bike-7", null, null, Mode.EXCLUSIVE, LeaseState.WAITING, 1, null, null, null,
-				"lock-0000000001", ClientKind.FOREIGN, 12, null, null));
+				"lock-0000000001", ClientKind.FOREIGN, 12, null, null, null));
 		assertThat(place).isEqualTo(JSON.readTree("""
 				{"lock":"bike-7","mode":"EXCLUSIVE","state":"WAITING","position":1,"node":"lock-0000000001",
 				"client":"foreign","sinceMs":12}"""));

@@ -626,7 +626,7 @@ final class Simulation {
 
 		private void acquire(Duration wait) {
 			this.call = replicaForAcquire().send(new PendingRequest.Acquire(new AcquireRequest(this.locks, this.lease,
-					"client", this.mode, TTL, wait, Map.of(), null, OnDeadlock.WAIT, null)), this.lease);
+					"client", this.mode, TTL, wait, Map.of(), null, OnDeadlock.WAIT, null, null)), this.lease);
 			this.acquires.add(this.call);
 		}
 

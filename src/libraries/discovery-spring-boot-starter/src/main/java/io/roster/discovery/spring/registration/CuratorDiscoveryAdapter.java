@@ -36,11 +36,6 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 
 	private final boolean registersInCuratorLayout;
 
-	// The comparison with the releases also covers this package-private constructor.
-	CuratorDiscoveryAdapter(ApplicationRegistration registration, ServiceLookup lookup) {
-		this(registration, lookup, false);
-	}
-
 	CuratorDiscoveryAdapter(ApplicationRegistration registration, ServiceLookup lookup,
 			boolean registersInCuratorLayout) {
 		this.registration = registration;
