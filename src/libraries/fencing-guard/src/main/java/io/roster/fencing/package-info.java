@@ -5,8 +5,7 @@
  * <p>
  * {@link io.roster.fencing.FencingGuard} keeps the greatest token of each resource in a
  * table of its own. {@link io.roster.fencing.FencedRow} keeps it in a column of the
- * protected row. {@link io.roster.fencing.InMemoryFencingGuard} keeps it in memory, for
- * tests. This package needs JDBC only. It must not depend on locks or ZooKeeper.
+ * protected row. This package needs JDBC only. It must not depend on locks or ZooKeeper.
  */
 @NullMarked
 package io.roster.fencing;

@@ -23,11 +23,12 @@ class TokenOrderTests {
 
 	@ParameterizedTest
 	@CsvSource({ "0, 0, false", "0, 1, false", "1, 0, true" })
-	void zeroIsATokenLikeAnyOther(long first, long second, boolean stale) {
-		InMemoryFencingGuard inMemory = new InMemoryFencingGuard();
-		inMemory.write("bike", first, () -> "first");
-		assertThat(isStale(() -> inMemory.write("bike", second, () -> "second"))).isEqualTo(stale);
-		assertThat(inMemory.lastToken("bike")).hasValue(Math.max(first, second));
+	void zeroIsATokenLikeAnyOther(long first, long second, boolean stale) throws SQLException {
+		try (Connection connection = connect()) {
+			this.guard.check(connection, "bike", first);
+			assertThat(isStale(() -> this.guard.check(connection, "bike", second))).isEqualTo(stale);
+			assertThat(this.guard.lastToken(connection, "bike")).hasValue(Math.max(first, second));
+		}
 	}
 
 	@ParameterizedTest

@@ -2,15 +2,12 @@ package io.roster.acceptance.lockfaults;
 
 import java.util.function.BooleanSupplier;
 
-import io.roster.fencing.InMemoryFencingGuard;
-import io.roster.fencing.StaleTokenException;
-
 /**
  * What the locks are for: one resource for each lock, which looks at the tokens.
  */
 final class GuardedResources {
 
-	private final InMemoryFencingGuard guard = new InMemoryFencingGuard();
+	private final TokenGuard guard = new TokenGuard();
 
 	private final History history;
 
@@ -23,14 +20,9 @@ final class GuardedResources {
 	 * @param held says whether the writer believes that it holds the lock
 	 */
 	void write(int acquisition, String lock, long token, BooleanSupplier held) {
-		try {
-			// Within the guard, so that the history has the order of the writes.
-			this.guard.write(lock, token, () -> {
-				this.history.add(new Event.Accepted(acquisition, lock, System.nanoTime()));
-				return null;
-			});
-		}
-		catch (StaleTokenException ex) {
+		// Within the guard, so that the history has the order of the writes.
+		Runnable write = () -> this.history.add(new Event.Accepted(acquisition, lock, System.nanoTime()));
+		if (!this.guard.write(lock, token, write)) {
 			this.history.add(new Event.Refused(acquisition, lock, held.getAsBoolean(), System.nanoTime()));
 		}
 	}

@@ -6,9 +6,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
-import io.roster.fencing.InMemoryFencingGuard;
-import io.roster.fencing.StaleTokenException;
-
 /**
  * Watches clients of mutexes that somebody else runs, by the rules of the fault runs. The
  * clients tell what they do when they do it, and write under their locks.
@@ -17,7 +14,7 @@ public final class Witness {
 
 	private final History history = new History();
 
-	private final InMemoryFencingGuard guard = new InMemoryFencingGuard();
+	private final TokenGuard guard = new TokenGuard();
 
 	/**
 	 * An acquire is about to be sent.
@@ -49,13 +46,8 @@ public final class Witness {
 	 */
 	public void granted(int acquisition, String lock, UUID lease, long token, long until) {
 		this.history.add(new Event.Granted(acquisition, lease, token, System.nanoTime(), until));
-		try {
-			this.guard.write(lock, token, () -> {
-				this.history.add(new Event.Accepted(acquisition, lock, System.nanoTime()));
-				return null;
-			});
-		}
-		catch (StaleTokenException ex) {
+		Runnable write = () -> this.history.add(new Event.Accepted(acquisition, lock, System.nanoTime()));
+		if (!this.guard.write(lock, token, write)) {
 			this.history.add(new Event.Refused(acquisition, lock, true, System.nanoTime()));
 		}
 	}
