@@ -33,7 +33,7 @@ import org.springframework.util.StringUtils;
  * being closed
  */
 @ConfigurationProperties("roster.zookeeper")
-public record ZookeeperAccessProperties(@Nullable String username, @Nullable String password,
+record ZookeeperAccessProperties(@Nullable String username, @Nullable String password,
 		@DefaultValue List<User> additional, @DefaultValue List<User> clients, @DefaultValue List<String> acl) {
 
 	private static final String PREFIX = "roster.zookeeper.";
@@ -44,7 +44,7 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	 * name is set
 	 * @throws InvalidConfigurationPropertyValueException if a value is missing or invalid
 	 */
-	public ZnodeAccess toAccess() {
+	ZnodeAccess toAccess() {
 		if (!StringUtils.hasText(this.username)) {
 			requireNothingElse();
 			return ZnodeAccess.open();
@@ -107,7 +107,7 @@ public record ZookeeperAccessProperties(@Nullable String username, @Nullable Str
 	 * @param username the name
 	 * @param password the password
 	 */
-	public record User(@Nullable String username, @Nullable String password) {
+	record User(@Nullable String username, @Nullable String password) {
 
 		@Override
 		public String toString() {

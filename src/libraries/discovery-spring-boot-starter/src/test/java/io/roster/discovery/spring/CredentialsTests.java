@@ -15,7 +15,6 @@ import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.spring.ZookeeperAccessAutoConfiguration;
-import io.roster.coordination.spring.ZookeeperAccessProperties;
 import io.roster.discovery.registration.Registrar;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TestCertificates;
@@ -160,8 +159,9 @@ class CredentialsTests {
 			}
 			assertThat(masks.apply(new SanitizableData(null, "roster.zookeeper.username", "apps")).getValue())
 				.isEqualTo("apps");
-			assertThat(context.getBean(ZookeeperAccessProperties.class).toString()).contains("apps")
-				.doesNotContain("secret-one");
+			Object properties = context
+				.getBean("roster.zookeeper-io.roster.coordination.spring.ZookeeperAccessProperties");
+			assertThat(properties.toString()).contains("apps").doesNotContain("secret-one");
 		});
 	}
 

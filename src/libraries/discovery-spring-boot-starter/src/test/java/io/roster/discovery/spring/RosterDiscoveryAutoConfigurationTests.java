@@ -6,8 +6,6 @@ import io.roster.coordination.Coordination;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
-import io.roster.discovery.spring.registration.CuratorDiscoveryAdapter;
-import io.roster.discovery.spring.registration.InstanceAddress;
 import io.roster.discovery.spring.registration.RegisteredInstance;
 import io.roster.discovery.spring.registration.RosterRegistrationAutoConfiguration;
 import io.roster.ensemble.RefusingPort;
@@ -68,10 +66,10 @@ class RosterDiscoveryAutoConfigurationTests {
 				.hasSingleBean(RosterDiscoveryClient.class)
 				.hasSingleBean(RosterReactiveDiscoveryClient.class)
 				.hasSingleBean(DirectoryHeartbeat.class)
-				.hasSingleBean(InstanceAddress.class)
+				.hasBean("rosterInstanceAddress")
 				.doesNotHaveBean(ZookeeperServiceWatch.class)
 				.doesNotHaveBean(ZookeeperHealthIndicator.class);
-			assertThat(context.getBean(ServiceDiscovery.class)).isInstanceOf(CuratorDiscoveryAdapter.class);
+			assertThat(context.getBean(ServiceDiscovery.class)).isSameAs(context.getBean("rosterServiceDiscovery"));
 			assertThat(context.getBean(RosterDiscoveryProperties.class).root()).isEqualTo("/servers");
 			assertThat(context.getBean(RegisteredInstance.class).id()).isEmpty();
 		});

@@ -16,7 +16,7 @@ import org.springframework.boot.health.contributor.Health;
  * DOWN, because the application continues with the last known lists, and DOWN would take
  * all applications out of service.
  */
-public final class RosterDiscoveryHealthIndicator extends AbstractHealthIndicator {
+final class RosterDiscoveryHealthIndicator extends AbstractHealthIndicator {
 
 	private final DiscoveryState state;
 

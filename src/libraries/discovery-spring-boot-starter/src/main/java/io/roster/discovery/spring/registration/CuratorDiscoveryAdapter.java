@@ -26,7 +26,7 @@ import org.springframework.cloud.zookeeper.discovery.ZookeeperInstance;
  * query methods read the in-memory lists and return instances of any status. They can
  * block as described in {@link ServiceLookup}.
  */
-public final class CuratorDiscoveryAdapter implements ServiceDiscovery<ZookeeperInstance> {
+final class CuratorDiscoveryAdapter implements ServiceDiscovery<ZookeeperInstance> {
 
 	private static final Logger logger = LoggerFactory.getLogger(CuratorDiscoveryAdapter.class);
 
@@ -139,8 +139,7 @@ public final class CuratorDiscoveryAdapter implements ServiceDiscovery<Zookeeper
 	@Override
 	public ServiceProviderBuilder<ZookeeperInstance> serviceProviderBuilder() {
 		throw new UnsupportedOperationException(
-				"Roster does not support Curator's ServiceProvider: use the load balancer, "
-						+ "or the bean io.roster.discovery.directory.Directory");
+				"Roster does not support Curator's ServiceProvider: use the load balancer or the DiscoveryClient");
 	}
 
 	/**

@@ -25,8 +25,7 @@ import org.springframework.context.SmartLifecycle;
  * exception or does not complete within two intervals. Intervals are counted rather than
  * timed, so a suspended process does not take itself out of service when it resumes.
  */
-public final class HealthFollower
-		implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
+final class HealthFollower implements SmartLifecycle, ApplicationListener<AvailabilityChangeEvent<ReadinessState>> {
 
 	private static final Logger logger = LoggerFactory.getLogger(HealthFollower.class);
 

@@ -40,7 +40,7 @@ import org.springframework.core.env.Environment;
  * An automatically detected address is updated when the machine's networks change.
  * Thread-safe.
  */
-public final class InstanceAddress implements BeanPostProcessor, DisposableBean {
+final class InstanceAddress implements BeanPostProcessor, DisposableBean {
 
 	private static final Logger log = LoggerFactory.getLogger(InstanceAddress.class);
 
