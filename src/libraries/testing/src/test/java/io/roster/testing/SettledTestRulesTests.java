@@ -40,8 +40,7 @@ import static org.junit.jupiter.params.provider.Arguments.arguments;
 import static org.mockito.Mockito.verifyNoInteractions;
 
 /**
- * The settled rules of {@code roster-test}. Each row is a test suite that passes with a
- * release. Add rows, but change none.
+ * The settled rules of {@code roster-test}. Each row is a correct test suite.
  */
 @Tag("slow")
 class SettledTestRulesTests {

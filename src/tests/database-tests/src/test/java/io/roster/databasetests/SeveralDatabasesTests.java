@@ -200,9 +200,9 @@ class SeveralDatabasesTests {
 	}
 
 	/**
-	 * The settled rule for the databases in which a token is checked. Add rows, but
-	 * change none. In each row, a valid holder commits and stores its token in exactly
-	 * the listed databases, and a later token in any of them rejects the holder.
+	 * The settled rule for the databases in which a token is checked. In each row, a
+	 * valid holder commits and stores its token in exactly the listed databases, and a
+	 * later token in any of them rejects the holder.
 	 * <p>
 	 * The callers are transactions of the {@link Pools}, outermost first. {@code ?} means
 	 * read-only, {@code new:} a manager that is not a bean, {@code join:} a

@@ -158,8 +158,7 @@ class ConfigNextStartTests {
 	}
 
 	/**
-	 * The settled rule for a start beside a bad value. Users of a release rely on each
-	 * row. Add rows, but change none.
+	 * The settled rule for a start beside a bad value.
 	 */
 	@ParameterizedTest(name = "{0}")
 	@CsvSource(delimiter = '|', textBlock = """

@@ -30,9 +30,8 @@ import static java.time.Duration.ofSeconds;
 
 /**
  * One table of ordinary incidents and harmless events. Each row says what
- * {@code roster status}, the console's overview and the chart's alerts must report. The
- * rule is settled: add rows, but change none. {@link FindingsIT} has the findings that
- * are not about the instances of a service.
+ * {@code roster status}, the console's overview and the chart's alerts must report.
+ * {@link FindingsIT} has the findings that are not about the instances of a service.
  */
 @Tag("console")
 @EnabledOnOs(value = OS.LINUX, architectures = "amd64", disabledReason = "Helm is here as a library for Linux on amd64")
