@@ -42,17 +42,17 @@ if (otherVersions) {
 def manage = { String pom, String boms -> pom.replace((pom =~ managed)[0][1], boms) }
 def rosterBom = ~/(?s)      <dependency>\s*<groupId>io.roster<.groupId>\s*<artifactId>roster-bom<.*?<.dependency>\n/
 
-// As applications were written for the first release: on Spring Boot 4.1, with roster-bom alone.
-def firstRelease = { String pom ->
+// On Spring Boot 4.1, roster-bom alone is enough.
+def bomAlone = { String pom ->
     manage(pom, (pom =~ rosterBom)[0]).replaceFirst(parent) { (new File(basedir, 'boot-4.1/pom.xml').text =~ parent)[0] }
 }
-copy('config-client', 'bom-alone', firstRelease)
+copy('config-client', 'bom-alone', bomAlone)
 
 // With roster-bom before the application's own Spring Cloud.
 copy('config-client', 'bom-first') { pom -> manage(pom, (pom =~ rosterBom)[0] + (pom =~ cloud)[0]) }
 
 // With Spring Cloud, but without Roster's starter, which brings the right versions.
-copy('config-client', 'lock-client') { pom -> firstRelease(pom).replace('roster-discovery-spring-boot-starter', 'roster-lock-client') }
+copy('config-client', 'lock-client') { pom -> bomAlone(pom).replace('roster-discovery-spring-boot-starter', 'roster-lock-client') }
 if (otherVersions) {
     def settings = new File(basedir, 'target/lock-client/config-client/src/main/resources/application.yml')
     settings.text = settings.text.replace('enabled: true', 'enabled: false')
@@ -69,14 +69,14 @@ copy('first-caller', 'plain') { pom ->
         .replaceFirst('<properties>', '<properties><maven.test.skip>true</maven.test.skip>')
 }
 
-// Names what every release of roster-bom managed: see released-pom.
+// Names what the roster-bom of the last release managed: see released-pom.
 def releases = new File(basedir, '../release')
-def names = releases.listFiles().collect { new File(it, 'bom.txt') }.findAll { it.exists() }.collectMany { it.readLines() }
-assert names : "No release in $releases has bom.txt"
+def lastRelease = new File(releases, 'releases.txt').readLines().last().tokenize()[0]
+def names = new File(releases, "$lastRelease/bom.txt").readLines()
 def released = new File(basedir, 'target/released-pom/pom.xml')
 released.parentFile.mkdirs()
 released.text = new File(basedir, 'released-pom/pom.xml').text.replace('<dependencies/>', '<dependencies>' +
-    (names.unique() - new File(releases, 'corrections.txt').readLines()).collect {
+    (names - new File(releases, 'corrections.txt').readLines()).collect {
         def (group, artifact, type) = it.split(':') as List
         "<dependency><groupId>$group</groupId><artifactId>$artifact</artifactId><type>${type ?: 'jar'}</type></dependency>"
     }.join('\n') + '</dependencies>')

@@ -3,8 +3,8 @@
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 https://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
 
-  <!-- Applications of earlier releases imported roster-bom alone. prebuild.groovy adds all dependencies that they could name without a
-       version. Maven checks that each has a version, and downloads nothing. -->
+  <!-- An application may import roster-bom alone. prebuild.groovy adds all dependencies that it can name without a version with the
+       last release. Maven checks that each has a version, and downloads nothing. -->
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>

@@ -198,7 +198,7 @@
         </exclusion>
       </exclusions>
     </dependency>
-    <!-- Installs the libraries against which the programs of earlier releases are built. -->
+    <!-- Installs the libraries against which the programs of the last release are built. -->
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-samples</artifactId>

@@ -26,7 +26,7 @@ import static org.awaitility.Awaitility.await;
 @Tag("slow")
 class NearLimitsTests {
 
-	private static final String USAGE = "/api/v1/locks?usage&limit=1";
+	private static final String USAGE = "/api/v1/locks?usage";
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 

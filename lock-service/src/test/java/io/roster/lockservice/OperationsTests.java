@@ -131,7 +131,7 @@ class OperationsTests {
 
 	@Test
 	@Tag("slow")
-	void openApiDocumentIsCompatibleWithAllReleases() throws IOException {
+	void openApiDocumentIsCompatibleWithTheLastRelease() throws IOException {
 		ReleasedLines.verify("lock-service.txt", OpenApiLines.of(replica.get("/v3/api-docs").text()));
 	}
 

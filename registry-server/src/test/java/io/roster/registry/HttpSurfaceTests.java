@@ -125,7 +125,7 @@ class HttpSurfaceTests extends AbstractRegistryTests {
 
 	@Test
 	@Tag("slow")
-	void theApiStaysCompatibleWithAllReleases() throws Exception {
+	void theApiStaysCompatibleWithTheLastRelease() throws Exception {
 		ReleasedLines.verify("registry-server.txt", OpenApiLines.of(this.api.get("/v3/api-docs").body()));
 	}
 

@@ -9,13 +9,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * What users of a release rely on, as text files in src/release with a line for each
- * fact. A later build may add lines. It keeps all lines of all releases.
+ * What users of the last release rely on, as text files in src/release with a line for
+ * each fact. This build may add lines. It keeps each line, unless corrections.txt has it.
  */
 public final class ReleasedLines {
 
@@ -32,27 +31,21 @@ public final class ReleasedLines {
 	}
 
 	/**
-	 * Checks that this build keeps the lines of all releases.
-	 * @param file the name of the file in the folder of each release
+	 * Checks that this build keeps the lines of the last release.
+	 * @param file the name of the file in the folder of that release
 	 * @param present the lines of this build
 	 * @throws IOException if a file cannot be read
 	 */
 	public static void verify(String file, Collection<String> present) throws IOException {
 		Path releases = releases();
-		Set<String> corrected = new HashSet<>(Files.readAllLines(releases.resolve("corrections.txt")));
-		List<Path> files;
-		try (Stream<Path> folders = Files.list(releases)) {
-			files = folders.map((folder) -> folder.resolve(file)).filter(Files::exists).toList();
-		}
-		assertThat(files).as("releases with " + file).isNotEmpty();
-		for (Path each : files) {
-			List<String> broken = broken(Files.readAllLines(each), present);
-			broken.removeAll(corrected);
-			assertThat(broken)
-				.as("what %s promises and this build breaks: see src/docs/reference/compatibility.md",
-						releases.relativize(each))
-				.isEmpty();
-		}
+		List<String> list = Files.readAllLines(releases.resolve("releases.txt"));
+		String lastLine = list.get(list.size() - 1);
+		Path released = releases.resolve(lastLine.substring(0, lastLine.indexOf(' '))).resolve(file);
+		List<String> broken = broken(Files.readAllLines(released), present);
+		broken.removeAll(Files.readAllLines(releases.resolve("corrections.txt")));
+		assertThat(broken)
+			.as("what %s promises and this build breaks: see src/docs/how-to/release.md", releases.relativize(released))
+			.isEmpty();
 	}
 
 	static List<String> broken(Collection<String> released, Collection<String> present) {

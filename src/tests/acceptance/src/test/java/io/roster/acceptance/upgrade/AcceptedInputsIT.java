@@ -3,9 +3,8 @@ package io.roster.acceptance.upgrade;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.Stream;
 
 import io.roster.acceptance.RunningApplication;
 import org.junit.jupiter.api.Tag;
@@ -15,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** This build's server accepts what the servers of all releases accept. */
+/** This build's server accepts what the server of the last release accepts. */
 @Tag("upgrade")
 @Tag("compatibility")
 class AcceptedInputsIT {
@@ -23,15 +22,12 @@ class AcceptedInputsIT {
 	@TempDir
 	private Path temporary;
 
-	/** Inputs that several releases have are tested once. */
-	static Set<Inputs> inputs() throws IOException {
-		Set<Inputs> inputs = new LinkedHashSet<>();
-		for (Release release : Release.tested()) {
-			List<String> calls = Files.readAllLines(release.folder().resolve("calls.txt"));
-			List<String> settings = Files.readAllLines(release.folder().resolve("settings.txt"));
-			settings.forEach((each) -> inputs.add(new Inputs(each, each.equals(settings.get(0)) ? calls : List.of())));
-		}
-		return inputs;
+	/** The calls were recorded with the first settings. */
+	static Stream<Inputs> inputs() throws IOException {
+		Path folder = Release.last().folder();
+		List<String> calls = Files.readAllLines(folder.resolve("calls.txt"));
+		List<String> settings = Files.readAllLines(folder.resolve("settings.txt"));
+		return settings.stream().map((each) -> new Inputs(each, each.equals(settings.get(0)) ? calls : List.of()));
 	}
 
 	@ParameterizedTest

@@ -3,11 +3,13 @@ package io.roster.acceptance.upgrade;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 
@@ -52,6 +54,15 @@ final class Archive {
 				Files.createDirectories(target.getParent());
 				Files.copy(in, target);
 			}
+		}
+	}
+
+	static boolean contains(Path archive, String file) {
+		try (ZipFile zip = new ZipFile(archive.toFile())) {
+			return zip.getEntry(file) != null;
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
 		}
 	}
 

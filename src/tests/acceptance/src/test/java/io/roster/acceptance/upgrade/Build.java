@@ -48,8 +48,7 @@ record Build(String name, Path root) {
 				checkOut(release, unfinished);
 				// With maven.test.skip, the modules would miss each other's test-jars.
 				run(unfinished, "git", "rm", "-rq", "*/src/test/*");
-				maven(unfinished, "-DskipTests", "-DskipChecks", "-Dspring-javaformat.skip", "-Denforcer.skip", "-am",
-						"-pl", MODULES, "package");
+				maven(unfinished, "-DskipTests", "-Denforcer.skip", "-am", "-pl", MODULES, "package");
 				Files.move(unfinished, checkout);
 			}
 		}
@@ -105,9 +104,7 @@ record Build(String name, Path root) {
 		return output;
 	}
 
-	/**
-	 * The folder of a module, by its last name: releases group the modules differently.
-	 */
+	/** The folder of a module, by its last name. */
 	Path module(String name) {
 		return Repository.modules(this.root)
 			.filter((folder) -> folder.endsWith(Path.of(name).getFileName()))

@@ -9,7 +9,6 @@ import io.roster.locks.client.TaskClaims;
 
 /**
  * Claims occurrences of a scheduled task, and prints for each whether the claim has won.
- * Runs with the lock client of 0.1.0-preview.4 or newer.
  */
 public final class ClaimProgram {
 

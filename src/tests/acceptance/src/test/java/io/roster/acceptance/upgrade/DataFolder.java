@@ -26,6 +26,8 @@ record DataFolder(Path folder) {
 	/** What {@code roster backup} has saved of the same data. */
 	static final String BACKUP = "backup.snapshot";
 
+	static final String VALUES = "values.json";
+
 	static final String USERNAME = "roster";
 
 	static final String PASSWORD = "only-for-tests";
@@ -58,7 +60,7 @@ record DataFolder(Path folder) {
 
 	/** The file in which an application saves its stored values. */
 	Path values() {
-		return this.folder.resolve("values.json");
+		return this.folder.resolve(VALUES);
 	}
 
 	/** The fencing guard's table. */

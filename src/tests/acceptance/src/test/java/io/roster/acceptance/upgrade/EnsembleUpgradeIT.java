@@ -40,8 +40,6 @@ class EnsembleUpgradeIT {
 				for (Machine machine : withLeaderAt(2, machines)) {
 					replace(machines, machine, Build.present(), users);
 				}
-				// From now on, this build raises the floor at each new connection.
-				new RosterCommand(Build.present(), machines.get(1).uri(""), this.folder).output("raise-tokens");
 				// An old member follows a new leader, and then elects with a new member.
 				for (Machine machine : withLeaderAt(1, machines)) {
 					replace(machines, machine, released, users);

@@ -20,7 +20,7 @@ class MemberDirectoriesIT {
 	private Path temporary;
 
 	static Stream<Arguments> installations() {
-		return Release.tested()
+		return Release.withTestedData()
 			.stream()
 			.flatMap((release) -> Stream.of(MemberDirectories.values()).map((kind) -> Arguments.of(release, kind)));
 	}

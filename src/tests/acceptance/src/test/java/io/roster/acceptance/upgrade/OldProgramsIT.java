@@ -10,16 +10,15 @@ import java.util.stream.Collectors;
 
 import io.roster.acceptance.Repository;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
- * Programs that were written against a release are built and tested with this build's
- * libraries.
+ * Programs that were written against the last release are built and tested with this
+ * build's libraries.
  */
 @Tag("upgrade")
 @Tag("compatibility")
@@ -33,9 +32,9 @@ class OldProgramsIT {
 	@TempDir
 	private Path sources;
 
-	private void checkOut(Release release) throws IOException, InterruptedException {
+	private void checkOut() throws IOException, InterruptedException {
 		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
-		Build.checkOut(release, this.sources);
+		Build.checkOut(Release.last(), this.sources);
 		usePresent("version");
 		// The maintainers choose the group id before the first release on Maven Central.
 		usePresent("groupId");
@@ -56,10 +55,9 @@ class OldProgramsIT {
 	}
 
 	/** The build of src/samples tests the samples that have not changed. */
-	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
-	void theSamplesPassTheirTests(Release release) throws IOException, InterruptedException {
-		checkOut(release);
+	@Test
+	void theSamplesPassTheirTests() throws IOException, InterruptedException {
+		checkOut();
 		List<String> samples = changedSamples();
 		if (samples.isEmpty()) {
 			// Each file equals the one that src/samples has tested.
@@ -80,7 +78,7 @@ class OldProgramsIT {
 		}
 	}
 
-	/** A file with the tests of releases that expect a wrong result. */
+	/** A file with the tests of the release that expect a wrong result. */
 	private Path correctedTests() throws IOException {
 		List<String> tests = Files.readAllLines(Repository.root().resolve("src/release/corrections.txt"))
 			.stream()
@@ -123,11 +121,10 @@ class OldProgramsIT {
 		assertThat(Files.readString(sample.resolve(reports.get(0)))).contains(LIBRARIES + "/" + group + "/");
 	}
 
-	@ParameterizedTest
-	@MethodSource("io.roster.acceptance.upgrade.Release#tested")
-	void theDemosCompile(Release release) throws IOException, InterruptedException {
-		checkOut(release);
-		build("-pl", "demo-bikesvc,demo-consumer", "-DskipChecks", "-Dspring-javaformat.skip", "compile");
+	@Test
+	void theDemosCompile() throws IOException, InterruptedException {
+		checkOut();
+		build("-pl", "demo-bikesvc,demo-consumer", "compile");
 		assertThat(this.sources.resolve("demo-bikesvc/target/classes/io/roster/demo")).isDirectory();
 		assertThat(this.sources.resolve("demo-consumer/target/classes/io/roster/demo")).isDirectory();
 	}

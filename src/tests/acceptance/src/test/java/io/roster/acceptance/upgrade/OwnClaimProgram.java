@@ -11,11 +11,11 @@ import io.roster.locks.client.TaskScope;
 /**
  * Claims occurrences of an application's own task, and prints for each whether the claim
  * has won. The lock client computes the name of the lock, so two builds compete only if
- * they agree on it. Runs with the lock client of 0.1.0-preview.12 or newer.
+ * they agree on it.
  */
 public final class OwnClaimProgram {
 
-	/** The lock in which 0.1.0-preview.12 stores the claims. */
+	/** The lock that has the claims in the recorded data. */
 	static final String LOCK = "task:shop:Subscriptions.charge:5f0c7c2e";
 
 	private OwnClaimProgram() {

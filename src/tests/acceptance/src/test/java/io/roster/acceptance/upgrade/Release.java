@@ -28,17 +28,18 @@ public record Release(String name, String commit) {
 		}
 	}
 
-	/** The releases for which the tests start processes. */
-	public static List<Release> tested() {
-		String choice = System.getProperty("upgrade.releases", "all");
+	/** The releases whose stored data the tests open. */
+	static List<Release> withTestedData() {
+		String choice = System.getProperty("upgrade.data", "all");
 		return switch (choice) {
 			case "all" -> all();
-			case "last" -> List.of(last());
-			default -> throw new IllegalArgumentException("upgrade.releases is all or last, not '" + choice + "'");
+			case "oldest-and-last" -> List.of(all().get(0), last());
+			default ->
+				throw new IllegalArgumentException("upgrade.data is all or oldest-and-last, not '" + choice + "'");
 		};
 	}
 
-	static List<Release> parse(String list) {
+	private static List<Release> parse(String list) {
 		return list.lines().filter((line) -> !line.isBlank() && !line.startsWith("#")).map((line) -> {
 			String[] words = line.split(" ");
 			if (words.length != 2 || !words[1].matches("[0-9a-f]{40}")) {
@@ -48,13 +49,14 @@ public record Release(String name, String commit) {
 		}).toList();
 	}
 
+	/** The only release whose programs must keep working. */
 	public static Release last() {
 		List<Release> all = all();
 		return all.get(all.size() - 1);
 	}
 
-	/** The folder with what the release promises. */
-	Path folder() {
+	/** The folder with what was recorded of the release. */
+	public Path folder() {
 		return Repository.root().resolve("src/release").resolve(this.name);
 	}
 

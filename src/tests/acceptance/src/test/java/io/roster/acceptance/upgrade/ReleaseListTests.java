@@ -2,55 +2,51 @@ package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.ArrayList;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 
 import io.roster.acceptance.Repository;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 @Tag("slow")
 class ReleaseListTests {
 
-	/** The path of the list in older commits. */
-	private static final String EARLIER_LIST = "src/releases/releases.txt";
+	private static final List<String> DATA = List.of(DataFolder.ARCHIVE, MemberDirectories.ARCHIVE, DataFolder.BACKUP);
 
-	/** Whoever has installed a release keeps the promise that it was made. */
+	/** A folder that the list does not name would no longer be tested. */
 	@Test
-	void noReleaseIsChangedOrRemoved() throws IOException, InterruptedException {
-		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
-		List<String> versions = new ArrayList<>(versionsOf(Release.LIST));
-		versions.addAll(versionsOf(EARLIER_LIST));
-		assertThat(versions).isNotEmpty();
-		for (String version : versions) {
-			String list = Build.run(Repository.root(), "git", "show", version);
-			assertThat(Release.all()).as("%s begins with the releases of %s", Release.LIST, version)
-				.startsWith(Release.parse(list).toArray(Release[]::new));
+	void eachFolderBelongsToAListedRelease() throws IOException {
+		try (Stream<Path> files = Files.list(Repository.root().resolve("src/release"))) {
+			assertThat(files.filter((folder) -> Files.exists(folder.resolve(DataFolder.ARCHIVE))))
+				.containsExactlyInAnyOrderElementsOf(Release.all().stream().map(Release::folder).toList());
 		}
 	}
 
-	/** Each committed version of a file, as {@code commit:path}. */
-	private static List<String> versionsOf(String path) throws IOException, InterruptedException {
-		return Build.run(Repository.root(), "git", "log", "--format=%H", "--no-renames", "--diff-filter=AM", "--", path)
-			.lines()
-			.map((commit) -> commit + ":" + path)
-			.toList();
+	@Test
+	void anEarlierReleaseKeepsItsDataAndNothingElse() {
+		List<Release> all = Release.all();
+		// The first release could not make backups.
+		assertThat(all.get(0).folder().toFile().list()).containsExactlyInAnyOrder(DataFolder.ARCHIVE,
+				MemberDirectories.ARCHIVE);
+		for (Release release : all.subList(1, all.size() - 1)) {
+			assertThat(release.folder().toFile().list()).as(release.name()).containsExactlyInAnyOrderElementsOf(DATA);
+		}
+		assertThat(Release.last().folder().toFile().list()).containsAll(DATA);
 	}
 
 	/** src/release/files.groovy makes the release notes of these sections. */
 	@Test
-	void theChangelogHasASectionForEachReleaseAndForWhatIsUnreleased() throws IOException {
+	void theChangelogHasASectionForTheLastReleaseAndForWhatIsUnreleased() throws IOException {
 		List<String> sections = Files.readAllLines(Repository.root().resolve("CHANGELOG.md"))
 			.stream()
 			.filter((line) -> line.startsWith("## "))
 			.map((heading) -> heading.split(" ", -1)[1])
 			.toList();
-		assertThat(sections).doesNotHaveDuplicates()
-			.contains("Unreleased")
-			.containsAll(Release.all().stream().map(Release::name).toList());
+		assertThat(sections).doesNotHaveDuplicates().startsWith("Unreleased").contains(Release.last().name());
 	}
 
 	@Test

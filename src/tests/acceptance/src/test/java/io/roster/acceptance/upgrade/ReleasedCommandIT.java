@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A script that calls the command of a release works with this build's command. */
+/** A script for the command of the last release works with this build's command. */
 @Tag("upgrade")
 class ReleasedCommandIT {
 

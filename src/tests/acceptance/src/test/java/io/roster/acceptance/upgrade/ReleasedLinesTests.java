@@ -2,21 +2,17 @@ package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.http.openapi.ReleasedLines;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** Whoever has configured and monitored a release does so with this build. */
+/** The settings and the monitoring of the last release work with this build. */
 @Tag("slow")
 class ReleasedLinesTests {
 
@@ -38,19 +34,10 @@ class ReleasedLinesTests {
 		ReleasedLines.verify("commands.txt", BuildLines.options(Build.present()));
 	}
 
-	/** Releases with the same options are tested once. */
-	static Set<List<String>> commands() throws IOException {
-		Set<List<String>> commands = new LinkedHashSet<>();
-		for (Release release : Release.all()) {
-			commands.add(Files.readAllLines(release.folder().resolve("commands.txt")));
-		}
-		return commands;
-	}
-
 	/** The help alone does not show what the program understands. */
-	@ParameterizedTest
-	@MethodSource("commands")
-	void theCommandLineUnderstandsItsOptions(List<String> lines) throws IOException, InterruptedException {
+	@Test
+	void theCommandLineUnderstandsItsOptions() throws IOException, InterruptedException {
+		List<String> lines = Files.readAllLines(Release.last().folder().resolve("commands.txt"));
 		String options = lines.stream()
 			.filter((line) -> line.startsWith("--"))
 			.collect(Collectors.joining(" "))

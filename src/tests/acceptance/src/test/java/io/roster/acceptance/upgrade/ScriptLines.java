@@ -20,7 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * What a script gets from roster: exit codes, and the fields of {@code --json}. The
- * releases know the commands by their text. Add commands, and change none.
+ * recorded lines name each command by its text, so a changed command counts as a break.
  */
 final class ScriptLines {
 

@@ -35,7 +35,7 @@ class StoredDataIT {
 	private Path temporary;
 
 	static List<Release> releases() {
-		return Release.tested();
+		return Release.withTestedData();
 	}
 
 	@ParameterizedTest
@@ -57,6 +57,7 @@ class StoredDataIT {
 				});
 			}
 			aHolderKeepsItsLockAndTheNextOneFollows(server);
+			aNewLeaseGetsATokenAboveAFloor(server);
 			if (data.readAnswers().has("/api/v1/locks/" + StoredData.TASK)) {
 				aClaimedOccurrenceIsSkippedAndTheNextOneRuns(server);
 			}
@@ -103,6 +104,16 @@ class StoredDataIT {
 		Http.Answer next = Http.put(server.uri(leases + StoredData.lease(6)), "{\"wait\":\"30s\",\"ttl\":\"24h\"}");
 		assertThat(next.status()).as(next.body()).isEqualTo(200);
 		assertThat(next.json().path("fencingToken").asLong()).isGreaterThan(held.path("fencingToken").asLong());
+	}
+
+	/**
+	 * The oldest data has no floor, and its tokens are plain zxids. Only a floor makes a
+	 * token of this size.
+	 */
+	private static void aNewLeaseGetsATokenAboveAFloor(RunningApplication server) {
+		Http.Answer granted = Http.post(server.uri("/api/v1/locks/after-the-upgrade/leases"), "{\"wait\":\"30s\"}");
+		assertThat(granted.status()).as(granted.body()).isEqualTo(201);
+		assertThat(granted.json().path("fencingToken").asLong()).isGreaterThan(1L << 53);
 	}
 
 	private static void aClaimedOccurrenceIsSkippedAndTheNextOneRuns(RunningApplication server) throws Exception {
@@ -167,6 +178,30 @@ class StoredDataIT {
 			String saved = Files.readString(data.snapshot());
 			instances.forEach((instance) -> assertThat(List.of("id", "path", "address", "port", "status")).allSatisfy(
 					(field) -> assertThat(saved).contains(instance.path(field).asString(field + " is missing"))));
+		}
+	}
+
+	static Stream<Release> releasesWithSavedValues() {
+		return releases().stream()
+			.filter((release) -> Archive.contains(release.folder().resolve(DataFolder.ARCHIVE), DataFolder.VALUES));
+	}
+
+	@ParameterizedTest
+	@MethodSource("releasesWithSavedValues")
+	void anApplicationStartsWithItsSavedValues(Release release) throws Exception {
+		DataFolder data = unpack(release);
+		String price = data.readAnswers()
+			.required("/api/v1/config/bikesvc")
+			.at("/properties/ride.price/value")
+			.asString();
+		try (RunningApplication bikes = RunningApplication.launchJar(Build.present().jar("demo-bikesvc"),
+				FreePorts.next(), this.temporary, "spring.cloud.zookeeper.connect-string=127.0.0.1:" + FreePorts.next(),
+				"spring.cloud.zookeeper.connection-timeout=200ms",
+				"roster.locks.client.urls=http://127.0.0.1:" + FreePorts.next(),
+				"roster.config.snapshot-file=" + data.values())) {
+			bikes.awaitReady();
+			assertThat(Http.get(bikes.uri("/bikes")).json().path("price").asString()).as(bikes.output())
+				.isEqualTo(price);
 		}
 	}
 

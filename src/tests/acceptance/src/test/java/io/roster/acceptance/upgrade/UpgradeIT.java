@@ -24,20 +24,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedClass;
-import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Replaces each process of an installation with this build, and then with its release
- * again, while clients of both use the installation.
+ * Replaces each process of an installation with this build, and then with the last
+ * release again, while clients of both use the installation.
  */
 @Tag("upgrade")
-@ParameterizedClass
-@MethodSource("releases")
 class UpgradeIT {
 
 	private static final Logger log = LoggerFactory.getLogger(UpgradeIT.class);
@@ -49,8 +45,6 @@ class UpgradeIT {
 	private static final Duration CALL_PAUSE = Duration.ofMillis(100);
 
 	private static final Duration LOCK_PAUSE = Duration.ofMillis(500);
-
-	private final Release release;
 
 	private final List<AutoCloseable> open = new ArrayList<>();
 
@@ -79,22 +73,9 @@ class UpgradeIT {
 
 	}
 
-	UpgradeIT(Release release) {
-		this.release = release;
-	}
-
-	/**
-	 * Returns the oldest release and the last two, so that the test does not grow with
-	 * each release.
-	 */
-	static Stream<Release> releases() {
-		List<Release> tested = Release.tested();
-		return IntStream.range(0, tested.size()).filter((i) -> i == 0 || i >= tested.size() - 2).mapToObj(tested::get);
-	}
-
 	@BeforeEach
 	void install() throws Exception {
-		this.released = Build.of(this.release);
+		this.released = Build.of(Release.last());
 		this.present = Build.present();
 		this.builds = List.of(this.released, this.present);
 		this.members = open(new Members(Files.createDirectories(this.folder.resolve("members"))));
@@ -154,7 +135,6 @@ class UpgradeIT {
 
 	@Test
 	void noCallFailsDuringARollingUpgradeAndRollback() throws Exception {
-		raiseTokensIfSupported();
 		List<LockUser> lockUsers = new ArrayList<>();
 		for (Build build : this.builds) {
 			lockUsers.add(open(LockUser.start(build, this.folder, LOCK_PAUSE, this.servers.urls())));
@@ -174,17 +154,6 @@ class UpgradeIT {
 		for (LockUser user : lockUsers) {
 			log.info("{} locks were taken and given back", user.turns());
 			assertThat(user.failures()).isEmpty();
-		}
-	}
-
-	/**
-	 * Once a floor is stored, this build raises the fencing tokens at each new
-	 * connection. Without one it must not, because the first release ignores the floor.
-	 */
-	private void raiseTokensIfSupported() {
-		if (!this.release.equals(Release.all().get(0))) {
-			Http.Answer raised = this.servers.call("/api/v1/ensemble/raise-tokens", (uri) -> Http.post(uri, "{}"));
-			assertThat(raised.status()).as(raised.body()).isEqualTo(204);
 		}
 	}
 

@@ -1,6 +1,6 @@
 /**
- * Tests a rolling upgrade from each release to this build, and back, under load:
- * {@code ./mvnw -Dsuite=upgrade}.
+ * Tests that this build opens the stored data of every release, runs the programs of the
+ * last release, and replaces that release under load: {@code ./mvnw -Dsuite=upgrade}.
  */
 @NullMarked
 package io.roster.acceptance.upgrade;

@@ -1,4 +1,4 @@
-package io.roster.acceptance.upgrade;
+package io.roster.acceptance.machines;
 
 import java.io.IOException;
 import java.nio.file.Files;
