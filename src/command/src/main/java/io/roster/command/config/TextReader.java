@@ -41,7 +41,7 @@ public final class TextReader {
 		}
 		if (failure instanceof InputFile.EncodingException) {
 			return failure.getMessage()
-					+ ". Save it as UTF-8, or name its encoding with --encoding if it has no byte order mark";
+					+ ". Save it as UTF-8. Use --encoding only if each file without a byte order mark has that encoding";
 		}
 		return String.valueOf(failure.getMessage());
 	}

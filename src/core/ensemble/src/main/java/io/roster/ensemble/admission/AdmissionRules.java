@@ -215,7 +215,8 @@ public final class AdmissionRules {
 		return new Admission.Wait(("ZooKeeper runs on %s, but no description of the data arrives from there. "
 				+ "It could be data of another installation. Check that all machines run with the same list of "
 				+ "members, and that the firewalls let them reach the quorum port of this member (2888 by default). "
-				+ "This member then starts by itself.")
+				+ "If Roster is stopped there, stop the proxy or the other ZooKeeper that listens on its election "
+				+ "port (3888 by default). This member then starts by itself.")
 			.formatted(formatMembers(peers.withoutGreeting())), true);
 	}
 
