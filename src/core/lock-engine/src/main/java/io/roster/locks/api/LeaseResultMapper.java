@@ -63,7 +63,9 @@ public final class LeaseResultMapper {
 		}
 		if (result instanceof AcquireResult.WrongKind wrong) {
 			return LockProblem.MODE_NOT_AVAILABLE
-				.because("The lock is a %s, which does not have the requested mode.".formatted(wrong.kind()))
+				.because(("The lock is used as a %s. That kind lacks the requested mode, or a ZooKeeper client "
+						+ "such as Curator uses it beside leases of another kind.")
+					.formatted(wrong.kind()))
 				.with("kind", wrong.kind());
 		}
 		if (result instanceof AcquireResult.OtherMode other) {

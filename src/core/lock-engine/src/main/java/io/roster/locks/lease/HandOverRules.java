@@ -51,8 +51,7 @@ public final class HandOverRules {
 	}
 
 	private static boolean asksForToken(RuleInput input) {
-		return !input.openAcquires().isEmpty() || !input.lease().finds.isEmpty()
-				|| input.lease().renewals.stream().anyMatch((renewal) -> renewal.token == null);
+		return !input.openAcquires().isEmpty() || input.asksWhetherHeld();
 	}
 
 }

@@ -27,6 +27,24 @@ final class KindRules {
 	}
 
 	/**
+	 * Reads the unread nodes of another kind, if a find or a renewal without a token is
+	 * pending. The lease is reported as waiting unless those nodes are leases.
+	 */
+	static @Nullable Step readOtherKinds(RuleInput input, LeaseNodes leaseNodes) {
+		if (!input.asksWhetherHeld()) {
+			return null;
+		}
+		for (QueueNode node : leaseNodes.nodes()) {
+			for (QueueNode other : input.queue(node).foreignNodesBeside(node.name())) {
+				if (other.lease() != null && !other.isHidden()) {
+					return input.read(List.of(other));
+				}
+			}
+		}
+		return null;
+	}
+
+	/**
 	 * Deletes the nodes that an open acquire has written if the kind of a lock has
 	 * changed since they were named, and {@link #mustMatchKind} applies. The request then
 	 * starts over: it either joins the end of the queue, or is refused because the
@@ -70,8 +88,7 @@ final class KindRules {
 
 	/**
 	 * Checks that each lock supports the request's mode (where {@link #mustMatchKind}
-	 * applies), and that no other ZooKeeper client has a node of a different kind further
-	 * ahead in the queue.
+	 * applies), and that no other ZooKeeper client may hold it as a different kind.
 	 * @return a refusal, a read that is needed to decide, or {@code null} if there is no
 	 * conflict
 	 */
@@ -81,12 +98,9 @@ final class KindRules {
 			if (!queue.kind().has(node.mode()) && mustMatchKind(queue, leaseNodes, request)) {
 				return new Step.Refuse(request, new AcquireResult.WrongKind(queue.kind()));
 			}
-			if (queue.isMixed()) {
-				for (QueueNode older : queue.line().headMap(node.name()).values()) {
-					if (older.name().kind() != node.name().kind() && older.type() != QueueNode.Type.LEASE) {
-						return readOrRefuse(older, request);
-					}
-				}
+			List<QueueNode> foreign = queue.foreignNodesBeside(node.name());
+			if (!foreign.isEmpty()) {
+				return readOrRefuse(foreign.get(0), request);
 			}
 		}
 		return null;
@@ -96,12 +110,12 @@ final class KindRules {
 	 * Curator names its nodes like leases, so only a read can distinguish them. A node
 	 * that is still hidden after the read is not a lease.
 	 */
-	private static Step readOrRefuse(QueueNode older, PendingRequest.Acquire request) {
-		if (older.lease() == null || (older.isHidden() && request.holdersRead)) {
-			return new Step.Refuse(request, new AcquireResult.WrongKind(older.name().kind()));
+	private static Step readOrRefuse(QueueNode other, PendingRequest.Acquire request) {
+		if (other.lease() == null || (other.isHidden() && request.holdersRead)) {
+			return new Step.Refuse(request, new AcquireResult.WrongKind(other.name().kind()));
 		}
-		PendingRequest.Acquire refused = older.isHidden() ? request : null;
-		return new Step.Read(List.of(older), List.of(), refused);
+		PendingRequest.Acquire refused = other.isHidden() ? request : null;
+		return new Step.Read(List.of(other), List.of(), refused);
 	}
 
 }

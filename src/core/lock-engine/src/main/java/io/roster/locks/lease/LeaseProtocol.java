@@ -73,8 +73,8 @@ public final class LeaseProtocol {
 	 * granted.
 	 * <li>answerRemoved precedes create, which would bring a removed lease back. create
 	 * precedes answerAbsent, which would answer an acquire as gone.
-	 * <li>awaitOtherReplicas and listNames precede the answers that report a holder or
-	 * its token.
+	 * <li>awaitOtherReplicas, listNames and readOtherKinds precede the answers that
+	 * report a holder or its token.
 	 * <li>refuseOtherTokenOrMode precedes renew, because a refused call changes nothing.
 	 * renew precedes grant, because a holder counts its time from its own call.
 	 * <li>deleteIncomplete, answerRevoked, refuseUnsafeQueue and refuseWrongKind precede
@@ -110,6 +110,7 @@ public final class LeaseProtocol {
 			// The lease has nodes
 			withNodes(HandOverRules::awaitOtherReplicas),
 			withNodes(RenewalRules::listNames),
+			withNodes(KindRules::readOtherKinds),
 			withNodes(RenewalRules::find),
 			withNodes(OwnershipRules::deleteIncomplete),
 			withNodes(KindRules::recreateAsOtherKind),

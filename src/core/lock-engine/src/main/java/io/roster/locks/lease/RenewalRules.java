@@ -39,17 +39,10 @@ final class RenewalRules {
 	 * Lists the nodes of a queue that may contain hidden nodes, if a find or a renewal
 	 * without a token is pending. A node is hidden if this replica may not read it, and
 	 * therefore receives no events for it. The answer to such a request reports whether
-	 * the lease holds the lock, which requires the names of all nodes. A caller that
-	 * presents its token is already known to be a holder.
+	 * the lease holds the lock, which requires the names of all nodes.
 	 */
 	static @Nullable Step listNames(RuleInput input, LeaseNodes leaseNodes) {
-		boolean needsAllNames = !input.lease().finds.isEmpty();
-		for (PendingRequest.Renew request : input.lease().renewals) {
-			if (request.token == null) {
-				needsAllNames = true;
-			}
-		}
-		return needsAllNames ? input.listNames(leaseNodes) : null;
+		return input.asksWhetherHeld() ? input.listNames(leaseNodes) : null;
 	}
 
 	/**

@@ -66,7 +66,8 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 	/**
 	 * Returns whether the group is complete and all of its nodes hold their locks. A node
 	 * that does not match the declared kind of its lock is not a holder, because it will
-	 * be recreated or refused.
+	 * be recreated or refused. Nor is a node beside another client's node of the other
+	 * kind.
 	 */
 	boolean holds(LeaseNodes nodes) {
 		for (QueueNode node : nodes.nodes()) {
@@ -74,8 +75,24 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 			if (!queue.holds(node.name()) || (queue.declaredKind() != null && !queue.isCompatible(node))) {
 				return false;
 			}
+			if (!queue.foreignNodesBeside(node.name()).isEmpty()) {
+				return false;
+			}
 		}
 		return nodes.isComplete();
+	}
+
+	/**
+	 * Returns whether a find or a renewal without a token is pending. A caller that
+	 * presents its token is already known to be a holder.
+	 */
+	boolean asksWhetherHeld() {
+		for (PendingRequest.Renew request : this.lease.renewals) {
+			if (request.token == null) {
+				return true;
+			}
+		}
+		return !this.lease.finds.isEmpty();
 	}
 
 	/**

@@ -435,6 +435,22 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
+	 * Returns the nodes of the other kind that are not known to be leases, in queue
+	 * order. Their clients ignore the given node, so they may hold the lock from any
+	 * position. Later nodes count only once the given node is among the holders, because
+	 * they may be gone by then.
+	 */
+	public List<QueueNode> foreignNodesBeside(QueueNodeName name) {
+		if (!isMixed()) {
+			return List.of();
+		}
+		Collection<QueueNode> nodes = holds(name) ? this.line.values() : this.line.headMap(name).values();
+		return nodes.stream()
+			.filter((node) -> node.name().kind() != name.kind() && node.type() != QueueNode.Type.LEASE)
+			.toList();
+	}
+
+	/**
 	 * Returns the kind for a new node with the given mode. This is the declared kind if
 	 * there is one, {@code READ_WRITE} for a shared node, and the current {@link #kind()}
 	 * otherwise.
