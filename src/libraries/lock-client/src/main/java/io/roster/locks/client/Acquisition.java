@@ -1,5 +1,6 @@
 package io.roster.locks.client;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.function.Consumer;
 
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.Mode;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An asynchronous attempt to acquire a lock. Repeats the acquire request with the same
@@ -69,15 +71,31 @@ final class Acquisition {
 				var unusedRelease = cancelAndRelease(this.requests.caller());
 			}
 		});
-		if (this.requests.locks().contains("")) {
-			// A URL with an empty name matches no route, so the service cannot name the
-			// cause.
-			this.result.completeExceptionally(
-					new LockRefusedException(ServiceResponse.INVALID, "the name of a lock must not be empty"));
+		String problem = findUnsendableName();
+		if (problem != null) {
+			this.result.completeExceptionally(new LockRefusedException(ServiceResponse.INVALID, problem));
 			return this.result;
 		}
 		sendAcquireRequest(this.requests.caller());
 		return this.result;
+	}
+
+	/**
+	 * The service cannot reject these names. A URL with an empty name matches no route,
+	 * and UTF-8 replaces half of a surrogate pair with a question mark.
+	 */
+	private @Nullable String findUnsendableName() {
+		for (String lock : this.requests.locks()) {
+			if (lock.isEmpty()) {
+				return "the name of a lock must not be empty";
+			}
+			String sent = new String(lock.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
+			if (!sent.equals(lock)) {
+				return "the name of the lock '" + sent
+						+ "' has half of a surrogate pair. Do not cut a name within a character";
+			}
+		}
+		return null;
 	}
 
 	private CompletableFuture<?> cancelAndRelease(Executor starter) {

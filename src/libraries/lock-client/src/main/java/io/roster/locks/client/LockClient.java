@@ -3,7 +3,6 @@ package io.roster.locks.client;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
-import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,8 +20,6 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Acquires locks of the lock service.
@@ -54,8 +51,6 @@ import org.slf4j.LoggerFactory;
  * garbage collection after the close.
  */
 public final class LockClient implements AutoCloseable {
-
-	private static final Logger log = LoggerFactory.getLogger(LockClient.class);
 
 	private final Replicas replicas;
 
@@ -92,8 +87,6 @@ public final class LockClient implements AutoCloseable {
 	private final Map<Object, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
 
 	private final AtomicBoolean closed = new AtomicBoolean();
-
-	private final AtomicBoolean hasWarnedOfName = new AtomicBoolean();
 
 	private volatile boolean standingBy;
 
@@ -279,21 +272,7 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	private LeaseCalls singleLockCalls(String lock, AcquireOptions options) {
-		warnOfUnpairedSurrogate(lock);
 		return new LeaseCalls(this, List.of(lock), false, options);
-	}
-
-	/**
-	 * UTF-8 replaces an unpaired surrogate with a question mark. The name is neither
-	 * rejected nor encoded differently, because clients of earlier releases take that
-	 * lock.
-	 */
-	private void warnOfUnpairedSurrogate(String lock) {
-		String sent = new String(lock.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
-		if (!sent.equals(lock) && !this.hasWarnedOfName.getAndSet(true)) {
-			log.warn("The name of a lock contains half of a surrogate pair, so the lock '{}' is used instead. "
-					+ "Do not cut a name within a character. Further such names are not logged", sent);
-		}
 	}
 
 	private static Optional<HeldLock> awaitAcquisition(CompletableFuture<Optional<HeldLock>> acquisition)

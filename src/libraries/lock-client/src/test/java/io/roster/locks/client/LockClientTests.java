@@ -26,14 +26,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Named;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
-
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static io.roster.locks.client.ScriptedReplica.answers;
 import static io.roster.locks.client.ScriptedReplica.holds;
@@ -102,17 +98,16 @@ class LockClientTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	void aNameWithHalfOfASurrogatePairKeepsItsLockAndCausesOneWarning(CapturedOutput output)
-			throws InterruptedException {
+	void aNameWithHalfOfASurrogatePairIsRefusedWithoutACall() throws InterruptedException {
 		ScriptedReplica replica = replica(LOCK_HELD);
 		try (LockClient client = client()) {
-			for (String name : List.of("whole\ud83d\ude00", "half\ud83d", "half\ude00")) {
-				assertThat(client.tryAcquire(name)).isEmpty();
+			for (String name : List.of("half\ud83d", "half\ude00")) {
+				assertThatExceptionOfType(LockRefusedException.class).isThrownBy(() -> client.tryAcquire(name))
+					.withMessageContaining("'half?' has half of a surrogate pair");
 			}
+			assertThat(replica.calls()).isEmpty();
+			assertThat(client.tryAcquire("whole?")).isEmpty();
 		}
-		assertThat(replica.calls()).filteredOn((call) -> call.matches(".*/half(\\?|%3F)/.*")).hasSize(2);
-		assertThat(output.getAll()).containsOnlyOnce("half of a surrogate pair").contains("'half?'");
 	}
 
 	@Test
