@@ -32,8 +32,19 @@ class ValueClassNamesTests @Autowired constructor(
 	}
 
 	@Test
-	fun nullableValueClassOfAPrimitiveIsNamedByToString() {
-		assertThat(orders.byNullableId(OrderId(4))).isEqualTo("k-OrderId(value=4)")
+	fun nullableValueClassOfAPrimitiveIsNamedByItsValue() {
+		assertThat(orders.byNullableId(OrderId(4))).isEqualTo("k-4")
+	}
+
+	@Test
+	fun valueClassInAListIsNamedByItsValue() {
+		assertThat(orders.byFirst(listOf(OrderId(4)))).isEqualTo("k-4")
+		assertThat(orders.byFirst(listOf(Code("a")))).isEqualTo("k-a")
+	}
+
+	@Test
+	fun toStringOfANullableValueClassGivesItsText() {
+		assertThat(orders.byTextOfNullableId(OrderId(4))).isEqualTo("k-OrderId(value=4)")
 	}
 
 	@Test
@@ -70,6 +81,12 @@ class ValueClassNamesTests @Autowired constructor(
 
 		@WithLock("k-#{#id}")
 		open fun byNullableId(id: OrderId?): String = CurrentLock.get().lock()
+
+		@WithLock("k-#{#ids[0]}")
+		open fun byFirst(ids: List<Any>): String = CurrentLock.get().lock()
+
+		@WithLock("k-#{#id.toString()}")
+		open fun byTextOfNullableId(id: OrderId?): String = CurrentLock.get().lock()
 
 		@WithLock("k-#{#id.value}")
 		open fun byValueOfNullableId(id: OrderId?): String = CurrentLock.get().lock()

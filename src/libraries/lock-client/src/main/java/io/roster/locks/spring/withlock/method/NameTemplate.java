@@ -17,6 +17,7 @@ import org.springframework.beans.factory.BeanFactory;
 import org.springframework.context.expression.BeanFactoryResolver;
 import org.springframework.context.expression.MethodBasedEvaluationContext;
 import org.springframework.core.DefaultParameterNameDiscoverer;
+import org.springframework.core.KotlinDetector;
 import org.springframework.core.ParameterNameDiscoverer;
 import org.springframework.expression.EvaluationContext;
 import org.springframework.expression.EvaluationException;
@@ -215,13 +216,10 @@ final class NameTemplate {
 	private String evaluate(Expression part, EvaluationContext context) {
 		Object value;
 		try {
-			value = part.getValue(context);
+			value = unwrap(part.getValue(context));
 		}
 		catch (EvaluationException ex) {
 			throw createInvalidNameException(part, "fails: " + ex.getMessage(), ex);
-		}
-		if (value instanceof Optional<?> optional) {
-			value = optional.orElse(null);
 		}
 		if (value == null) {
 			throw createInvalidNameException(part, "is null", null);
@@ -240,6 +238,22 @@ final class NameTemplate {
 					null);
 		}
 		return value.toString();
+	}
+
+	/**
+	 * Kotlin passes a value class as its plain value, but boxes it where the type is
+	 * nullable or generic. Both must give the same name.
+	 */
+	private static @Nullable Object unwrap(@Nullable Object value) {
+		if (value instanceof Optional<?> optional) {
+			return unwrap(optional.orElse(null));
+		}
+		if (value != null && KotlinDetector.isInlineClass(value.getClass())) {
+			Method unbox = ClassUtils.getMethod(value.getClass(), "unbox-impl");
+			ReflectionUtils.makeAccessible(unbox);
+			return unwrap(ReflectionUtils.invokeMethod(unbox, value));
+		}
+		return value;
 	}
 
 	private IllegalArgumentException createInvalidNameException(Expression part, String reason,
