@@ -124,6 +124,7 @@ class ArchitectureTests {
 			entry("locks.spring.persistence.EntityCandidates", "finds the entities in the fields of a user's argument"),
 			entry("locks.spring.withlock.method.NameTemplate",
 					"checks that a user's class has the field that a template names"),
+			entry("locks.spring.withlock.method.SelfCalls", "follows a user's calls through private methods"),
 			entry("locks.spring.withlock.WithLockPostProcessor", "finds a user's private methods, to refuse them"),
 			entry("lockservice.QuickReconnects", "the client's pause before a reconnect has no setting"),
 			entry("quickstart.DemoTether", "starts a main class by its name, and handles signals"),

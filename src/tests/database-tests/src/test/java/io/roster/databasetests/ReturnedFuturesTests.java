@@ -6,7 +6,6 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -15,9 +14,6 @@ import java.util.function.Supplier;
 
 import javax.sql.DataSource;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
@@ -27,7 +23,6 @@ import org.aopalliance.intercept.MethodInterceptor;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Mono;
 
 import org.springframework.aop.framework.ProxyFactory;
@@ -35,10 +30,13 @@ import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.boot.transaction.autoconfigure.TransactionAutoConfiguration;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.env.StandardEnvironment;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
+import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
@@ -46,9 +44,12 @@ import org.springframework.resilience.retry.MethodRetryPredicate;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.test.context.support.TestPropertySourceUtils;
+import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.InstanceOfAssertFactories.COMPLETABLE_FUTURE;
 import static org.awaitility.Awaitility.await;
 
 /** What a caller gets from a locked method that returns a future, or other work. */
@@ -120,21 +121,38 @@ class ReturnedFuturesTests {
 	}
 
 	@Test
-	void workInAResultOfAnUndeclaredTypeGetsOneWarning() {
-		Logger logger = (Logger) LoggerFactory.getLogger("io.roster.locks.spring.withlock.method.ReturnedWork");
-		ListAppender<ILoggingEvent> log = new ListAppender<>();
-		log.start();
-		logger.addAppender(log);
+	void workInAResultOfAnUndeclaredTypeFailsTheCall() {
+		assertThat(payments.plain("text")).isEqualTo("text");
+		assertThat(payments.future("text")).succeedsWithin(BOUND).isEqualTo("text");
+		assertThat(payments.mono("text").block(BOUND)).isEqualTo("text");
 		Callable<String> work = () -> "paid";
-		for (Object result : List.of("text", work, work)) {
-			assertThat(payments.plain(result)).isSameAs(result);
-			assertThat(payments.future(result)).succeedsWithin(BOUND).isSameAs(result);
-			assertThat(payments.mono(result).block(BOUND)).isSameAs(result);
-		}
-		logger.detachAppender(log);
-		assertThat(log.list).map((event) -> event.getFormattedMessage().replaceAll(".*\\$|,.*", ""))
-			.containsExactly("Payments.plain returns a Callable", "Payments.future returns a Callable",
-					"Payments.mono returns a Callable");
+		String message = "has run, and has returned a Callable";
+		assertThatIllegalStateException().isThrownBy(() -> payments.plain(work)).withMessageContaining(message);
+		assertThat(payments.future(work)).failsWithin(BOUND).withThrowableThat().withMessageContaining(message);
+		assertThatIllegalStateException().isThrownBy(() -> payments.mono(work).block(BOUND))
+			.withMessageContaining(message);
+		assertThatIllegalStateException().isThrownBy(() -> payments.plain(Mono.empty()));
+		assertThat(payments.plain(new CompletableFuture<>().completeAsync(() -> "text")))
+			.asInstanceOf(COMPLETABLE_FUTURE)
+			.succeedsWithin(BOUND);
+	}
+
+	@Test
+	void workInAResultRollsTheTransactionOfTheMethodBack() {
+		DataSource database = new DriverManagerDataSource("jdbc:h2:mem:returned-work;DB_CLOSE_DELAY=-1");
+		JdbcTemplate jdbc = new JdbcTemplate(database);
+		jdbc.execute("create table payment (id int)");
+		LockClient locks = application.getBean(LockClient.class);
+		new ApplicationContextRunner()
+			.withConfiguration(
+					AutoConfigurations.of(WithLockAutoConfiguration.class, TransactionAutoConfiguration.class))
+			.withBean(LockClient.class, () -> locks, (definition) -> definition.setDestroyMethodName(""))
+			.withBean(DataSourceTransactionManager.class, () -> new DataSourceTransactionManager(database))
+			.withBean(Receipts.class)
+			.run((context) -> assertThatIllegalStateException()
+				.isThrownBy(() -> context.getBean(Receipts.class).pay(jdbc))
+				.withMessageContaining("has returned a Runnable"));
+		assertThat(jdbc.queryForList("select id from payment")).isEmpty();
 	}
 
 	@Test
@@ -180,6 +198,17 @@ class ReturnedFuturesTests {
 		public boolean shouldRetry(Method method, Throwable failure) {
 			failures.incrementAndGet();
 			return failure instanceof LockTimeoutException;
+		}
+
+	}
+
+	static class Receipts {
+
+		@WithLock("receipt")
+		@Transactional
+		public Object pay(JdbcTemplate jdbc) {
+			jdbc.update("insert into payment values (1)");
+			return (Runnable) () -> jdbc.update("insert into payment values (2)");
 		}
 
 	}

@@ -25,8 +25,8 @@ import org.springframework.aot.hint.annotation.Reflective;
  * {@code Mono} or {@code Flux}. A transaction whose lock has been lost does not commit.
  * Methods that return a publisher and suspending functions run on subscription, and do
  * not block a thread while they wait for the lock. Any other work in the result, such as
- * a {@code Callable} or a {@code CommandLineRunner}, runs without the lock, and causes a
- * warning.
+ * a {@code Callable} or a {@code CommandLineRunner}, would run without the lock, so the
+ * start fails: see {@link #returnsUnlockedWork()}.
  * <p>
  * If the caller cancels, the lock lasts until the method's coroutine or future has ended.
  * A cancelled publisher does not report the end of its work, so its lock is released even
@@ -35,8 +35,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * The lock is reentrant within a thread and within a subscription. Futures and publishers
  * that share the lock in this way run one after another. As with {@code @Transactional},
- * a call from within the same bean is not intercepted, so it acquires no lock. The
- * fencing token is available from {@link CurrentLock}.
+ * a call from within the same bean is not intercepted, so it acquires no lock. The start
+ * fails if a method without a lock makes such a call. The fencing token is available from
+ * {@link CurrentLock}.
  * <p>
  * If the method is also {@code @Scheduled} with a cron expression or a fixed rate, each
  * occurrence is identified by its due time and claimed by one instance. The other
@@ -100,8 +101,9 @@ public @interface WithLock {
 	/**
 	 * Whether the result is meant to do its work without the lock, as an endless stream
 	 * of events does. The lock does not last for a result such as a {@code Callable}, a
-	 * {@code DeferredResult} or a {@code ResponseEntity<Flux>}, so a warning names the
-	 * method. This attribute only switches the warning off.
+	 * {@code DeferredResult} or a {@code ResponseEntity<Flux>}, so such a return type
+	 * fails the start by default. If only the returned value shows the work, the call
+	 * fails.
 	 * @return whether the returned work needs no lock
 	 */
 	boolean returnsUnlockedWork() default false;

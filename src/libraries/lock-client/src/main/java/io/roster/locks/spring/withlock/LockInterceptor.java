@@ -37,7 +37,6 @@ import org.springframework.aop.interceptor.AsyncExecutionInterceptor;
 import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.NoSuchBeanDefinitionException;
 import org.springframework.core.MethodClassKey;
-import org.springframework.core.ReactiveAdapterRegistry;
 import org.springframework.util.function.SingletonSupplier;
 
 /**
@@ -228,11 +227,6 @@ public final class LockInterceptor implements MethodInterceptor {
 				continuesAsynchronously = true;
 				return endCallOnCompletion(stage, call);
 			}
-			if (isPublisher(result)) {
-				throw new IllegalStateException(call.method
-						+ " returns a publisher, which would run without the lock. Declare it as the return type");
-			}
-			call.method.returnedWork().checkResult(result);
 			return result;
 		}
 		finally {
@@ -240,13 +234,6 @@ public final class LockInterceptor implements MethodInterceptor {
 				call.end().join();
 			}
 		}
-	}
-
-	private static boolean isPublisher(@Nullable Object result) {
-		if (result == null || result instanceof CompletionStage) {
-			return false;
-		}
-		return ReactiveAdapterRegistry.getSharedInstance().getAdapter(result.getClass()) != null;
 	}
 
 	/**
@@ -280,11 +267,11 @@ public final class LockInterceptor implements MethodInterceptor {
 	private static CompletableFuture<?> endCallOnCompletion(CompletionStage<?> work, LockedCall call) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		CompletionStage<?> unused = work.handle((value, failure) -> call.end().thenRun(() -> {
-			if (failure != null) {
-				result.completeExceptionally(failure);
+			Throwable problem = (failure != null) ? failure : call.method.returnedWork().findFailure(value);
+			if (problem != null) {
+				result.completeExceptionally(problem);
 			}
 			else {
-				call.method.returnedWork().checkResult(value);
 				result.complete(value);
 			}
 		}));

@@ -68,7 +68,7 @@ final class ReactiveCalls {
 			return Mono.fromFuture(call.begin(caller, transactionLocks), true);
 		});
 		return granted.filter((mayRun) -> mayRun)
-			.flatMapMany((mayRun) -> proceed(call, invocation).doOnNext(call.method.returnedWork()::checkResult)
+			.flatMapMany((mayRun) -> proceed(call, invocation)
 				.contextWrite(Context.of(LockedCall.class, call, HeldLock.class, call.firstLock())));
 	}
 
@@ -89,7 +89,7 @@ final class ReactiveCalls {
 			if (TransactionHolds.HAS_TRANSACTIONS) {
 				joined = ReactiveTransactionHolds.retainLocks(call);
 			}
-			return joined.thenMany(proceedAsWork(call, invocation));
+			return joined.thenMany(proceedAsWork(call, invocation)).doOnNext(call.method.returnedWork()::checkValue);
 		}));
 	}
 

@@ -81,10 +81,10 @@ final class TransactionHolds implements MethodInterceptor {
 		if (HAS_MYBATIS && hasNewLock) {
 			MyBatisCaches.clear();
 		}
-		if (HAS_HIBERNATE && this.checksEntities) {
-			return LoadedEntities.invokeWithChecks(invocation, call.method, hasNewLock);
-		}
-		return invocation.proceed();
+		Object result = (HAS_HIBERNATE && this.checksEntities)
+				? LoadedEntities.invokeWithChecks(invocation, call.method, hasNewLock) : invocation.proceed();
+		call.method.returnedWork().checkResult(result);
+		return result;
 	}
 
 }

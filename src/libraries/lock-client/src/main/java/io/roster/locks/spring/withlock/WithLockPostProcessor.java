@@ -3,16 +3,15 @@ package io.roster.locks.spring.withlock;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.locks.spring.withlock.method.KeepAtLeastCheck;
 import io.roster.locks.spring.withlock.method.LockAnnotation;
 import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.spring.withlock.method.SelfCalls;
 import io.roster.locks.spring.withlock.method.Warnings;
 import io.roster.locks.spring.withlock.task.CallOrigin;
 import io.roster.locks.spring.withlock.task.SeparatedLockWarning;
@@ -64,8 +63,8 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	 * application uses {@code @WithLock} and adds {@link TransactionHolds} as the bean's
 	 * last advice. Also adds the {@link CallOrigin} recorder as the first advice if such
 	 * a bean is already a proxy and is not frozen. Other beans are left unchanged.
-	 * @throws IllegalStateException if an annotation is invalid, or if a scheduled locked
-	 * method has no proxy
+	 * @throws IllegalStateException if an annotation is invalid, if the bean calls its
+	 * own locked method, or if a scheduled locked method has no proxy
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String beanName) {
@@ -109,12 +108,8 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			ReflectionUtils.doWithMethods(type, (method) -> methods.add(this.annotation.parse(method, type)),
 					ReflectionUtils.USER_DECLARED_METHODS.and(this.annotation::isPresentOn));
 		}
-		// A method is found once for each declaration that it overrides.
-		Set<Method> checked = new HashSet<>();
-		for (LockedMethod method : methods) {
-			if (checked.add(method.method())) {
-				method.returnedWork().checkDeclaration();
-			}
+		if (!methods.isEmpty()) {
+			SelfCalls.reject(type, this.annotation);
 		}
 		return methods;
 	}

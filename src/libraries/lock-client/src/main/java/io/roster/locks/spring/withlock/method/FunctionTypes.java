@@ -5,9 +5,14 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.DisposableBean;
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.context.Lifecycle;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -17,6 +22,10 @@ import org.springframework.util.ClassUtils;
  * such as a {@code Comparator} or a {@code Closeable} do not count.
  */
 final class FunctionTypes {
+
+	/** Callbacks that Spring runs later, and that lack the annotation. */
+	private static final Set<Class<?>> CALLBACKS = Set.of(InitializingBean.class, DisposableBean.class, Lifecycle.class,
+			SmartLifecycle.class);
 
 	private FunctionTypes() {
 	}
@@ -34,11 +43,11 @@ final class FunctionTypes {
 				return true;
 			}
 		}
-		return false;
+		return CALLBACKS.contains(type);
 	}
 
 	private static boolean doesWork(Class<?> type, Class<?> function, Method method) {
-		if (!function.isAnnotationPresent(FunctionalInterface.class)) {
+		if (!function.isAnnotationPresent(FunctionalInterface.class) && !CALLBACKS.contains(function)) {
 			return false;
 		}
 		if (method.getReturnType() == void.class) {

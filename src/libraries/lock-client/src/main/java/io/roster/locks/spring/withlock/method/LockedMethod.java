@@ -108,18 +108,11 @@ public final class LockedMethod {
 	}
 
 	private void validate(Class<? extends Annotation> annotationType) {
-		int modifiers = this.method.getModifiers();
 		Class<?> returnType = this.method.getReturnType();
 		boolean shared = mode() == Mode.SHARED;
-		boolean isOverridable = !Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers)
-				&& !Modifier.isFinal(modifiers);
-		require(isOverridable, "a proxy cannot intercept a method that is private, static or final");
-		MergedAnnotations annotations = MergedAnnotations.from(this.method);
-		boolean isLifecycleCallback = annotations.isPresent("jakarta.annotation.PostConstruct")
-				|| annotations.isPresent("jakarta.annotation.PreDestroy")
-				|| this.method.getName().equals("afterPropertiesSet");
-		require(!isLifecycleCallback, WITHOUT_PROXY_MESSAGE);
-		require(annotations.stream(annotationType).count() <= 1,
+		require(isOverridable(this.method), "a proxy cannot intercept a method that is private, static or final");
+		require(!isLifecycleCallback(this.method), WITHOUT_PROXY_MESSAGE);
+		require(MergedAnnotations.from(this.method).stream(annotationType).count() <= 1,
 				"it has several @WithLock annotations. Name all locks in one annotation");
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
 				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
@@ -136,11 +129,24 @@ public final class LockedMethod {
 		}
 		require(!BaseStream.class.isAssignableFrom(returnType),
 				"the steps of a stream run after the method, without the lock. Return a List");
+		this.returnedWork.checkDeclaration();
 		if (isFenced()) {
 			require(!shared, "the tokens of shared locks protect nothing, so it cannot be fenced");
 			require(!isReactive(), "fenced needs a JDBC or JPA transaction, and the method is reactive");
 			require(HAS_FENCING_GUARD, "fenced needs the dependencies roster-fencing-guard and spring-jdbc");
 		}
+	}
+
+	static boolean isOverridable(Method method) {
+		int modifiers = method.getModifiers();
+		return !Modifier.isPrivate(modifiers) && !Modifier.isStatic(modifiers) && !Modifier.isFinal(modifiers);
+	}
+
+	static boolean isLifecycleCallback(Method method) {
+		MergedAnnotations annotations = MergedAnnotations.from(method);
+		return annotations.isPresent("jakarta.annotation.PostConstruct")
+				|| annotations.isPresent("jakarta.annotation.PreDestroy")
+				|| method.getName().equals("afterPropertiesSet");
 	}
 
 	public boolean isAsync() {

@@ -7,11 +7,9 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.core.KotlinDetector;
 import org.springframework.core.MethodParameter;
@@ -21,13 +19,11 @@ import org.springframework.http.HttpEntity;
 import org.springframework.util.ClassUtils;
 
 /**
- * Warns once if a {@code @WithLock} method returns work that runs after the lock has been
- * released. The declared type is checked at the start. A type such as {@code Object} or
- * {@code ResponseEntity<?>} shows nothing, so the results are checked as well.
+ * Rejects a {@code @WithLock} method that returns work which would run after the lock has
+ * been released. The declared type is checked at the start. A type such as {@code Object}
+ * or {@code ResponseEntity<?>} shows nothing, so the results are checked as well.
  */
 public final class ReturnedWork {
-
-	private static final Logger log = LoggerFactory.getLogger(ReturnedWork.class);
 
 	/** Ends the search in a recursive type, such as {@code Enum<E extends Enum<E>>}. */
 	private static final int MAX_DEPTH = 6;
@@ -43,6 +39,8 @@ public final class ReturnedWork {
 			"java.util.concurrent.Flow$Publisher", "java.util.stream.BaseStream", "org.reactivestreams.Publisher",
 			"kotlin.Function", "kotlin.sequences.Sequence", KOTLIN_FLOW, "kotlinx.coroutines.Job",
 			"kotlinx.coroutines.channels.ReceiveChannel",
+			"org.springframework.beans.factory.SmartInitializingSingleton",
+			"org.springframework.boot.ApplicationRunner", "org.springframework.boot.CommandLineRunner",
 			"org.springframework.web.context.request.async.DeferredResult",
 			"org.springframework.web.context.request.async.WebAsyncTask",
 			"org.springframework.web.servlet.mvc.method.annotation.ResponseBodyEmitter",
@@ -64,8 +62,6 @@ public final class ReturnedWork {
 	private final Method method;
 
 	private final boolean isIntended;
-
-	private final AtomicBoolean hasReturnedWork = new AtomicBoolean();
 
 	/**
 	 * Creates the checks of a method.
@@ -125,31 +121,65 @@ public final class ReturnedWork {
 	}
 
 	/**
-	 * Warns if the declared return type carries work. Called once, at the start.
+	 * Checks the declared return type.
+	 * @throws IllegalArgumentException if the type carries work
 	 */
-	public void checkDeclaration() {
-		Warnings.check(() -> {
-			Class<?> work = findDeclaredWork();
-			if (work != null && !this.isIntended) {
-				warn(work.getSimpleName());
-			}
-		});
+	void checkDeclaration() {
+		Class<?> work = inspect(this::findDeclaredWork);
+		if (work != null) {
+			throw new IllegalArgumentException("it returns " + describe(work));
+		}
 	}
 
 	/**
-	 * Warns about the first result that carries work, unless the declaration shows it.
-	 * @param result the return value, or a value of the returned future or publisher
+	 * Checks the return value of a method that is not reactive.
+	 * @throws IllegalStateException if it carries work, other than a future for which the
+	 * lock lasts
 	 */
 	public void checkResult(@Nullable Object result) {
-		Warnings.check(() -> {
-			Object content = unwrap(result);
-			if (this.isIntended || content == null || !hasWorkLeft(content)) {
-				return;
-			}
-			if (!this.hasReturnedWork.getAndSet(true) && findDeclaredWork() == null) {
-				warn(nameOf(content.getClass()));
-			}
+		boolean lockLastsForResult = result instanceof CompletionStage
+				&& this.method.getReturnType().isAssignableFrom(CompletableFuture.class);
+		if (!lockLastsForResult) {
+			checkValue(result);
+		}
+	}
+
+	/**
+	 * Checks a value of the returned publisher.
+	 * @throws IllegalStateException if the value carries work
+	 */
+	public void checkValue(@Nullable Object value) {
+		IllegalStateException failure = findFailure(value);
+		if (failure != null) {
+			throw failure;
+		}
+	}
+
+	/** Returns the exception for a value that carries work, or else {@code null}. */
+	public @Nullable IllegalStateException findFailure(@Nullable Object value) {
+		Class<?> work = inspect(() -> {
+			Object content = unwrap(value);
+			return (content != null && hasWorkLeft(content)) ? content.getClass() : null;
 		});
+		if (work == null) {
+			return null;
+		}
+		String message = ClassUtils.getQualifiedMethodName(this.method) + " has run, and has returned "
+				+ describe(work);
+		if (ReactiveAdapterRegistry.getSharedInstance().getAdapter(work) != null) {
+			message += ". Declare it as the return type if the lock must last for it";
+		}
+		return new IllegalStateException(message);
+	}
+
+	private @Nullable Class<?> inspect(Supplier<@Nullable Class<?>> search) {
+		try {
+			return this.isIntended ? null : search.get();
+		}
+		catch (RuntimeException | LinkageError ex) {
+			// For example, a type names a missing library. Only known work is rejected.
+			return null;
+		}
 	}
 
 	private static boolean hasWorkLeft(Object content) {
@@ -178,15 +208,14 @@ public final class ReturnedWork {
 		if (ClassUtils.isLambdaClass(type) && interfaces.length > 0) {
 			return interfaces[0].getSimpleName();
 		}
-		return ClassUtils.getShortName(type);
+		return type.isAnonymousClass() ? ClassUtils.getShortName(type) : type.getSimpleName();
 	}
 
-	private void warn(String workType) {
-		log.warn(
-				"{} returns a {}, whose work runs after the lock is released. Put @WithLock on a method of another "
-						+ "bean that does this work, and call that method from the {}. If the work needs no lock, set "
-						+ "returnsUnlockedWork = true",
-				ClassUtils.getQualifiedMethodName(this.method), workType, workType);
+	private static String describe(Class<?> work) {
+		return ("a %1$s, whose work runs after the lock is released. Put @WithLock on a method of another bean that "
+				+ "does this work, and call that method from the %1$s. If the work needs no lock, set "
+				+ "returnsUnlockedWork = true")
+			.formatted(nameOf(work));
 	}
 
 }

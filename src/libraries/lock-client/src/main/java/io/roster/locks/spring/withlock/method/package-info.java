@@ -1,7 +1,7 @@
 /**
  * Parses and validates a {@code @WithLock} method: its settings, the names of its locks,
- * and what it returns. Begin with {@link LockedMethod}. This package is not intended for
- * use by applications.
+ * what it returns, and who calls it without the proxy. Begin with {@link LockedMethod}.
+ * This package is not intended for use by applications.
  */
 @NullMarked
 package io.roster.locks.spring.withlock.method;

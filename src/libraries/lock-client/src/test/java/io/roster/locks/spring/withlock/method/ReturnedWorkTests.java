@@ -20,30 +20,25 @@ import java.util.concurrent.FutureTask;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-import ch.qos.logback.classic.Logger;
-import ch.qos.logback.classic.spi.ILoggingEvent;
-import ch.qos.logback.core.read.ListAppender;
 import io.roster.locks.spring.WithLock;
 import io.roster.locks.spring.WithLockAutoConfiguration;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.slf4j.LoggerFactory;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
 
+import org.springframework.beans.factory.InitializingBean;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.boot.ApplicationRunner;
 import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.context.ApplicationListener;
+import org.springframework.context.SmartLifecycle;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
-import org.springframework.context.annotation.Lazy;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.core.convert.converter.Converter;
 import org.springframework.core.io.ByteArrayResource;
@@ -54,30 +49,20 @@ import org.springframework.data.projection.SpelAwareProxyProjectionFactory;
 import org.springframework.data.util.Streamable;
 import org.springframework.http.HttpStatus;
 import org.springframework.http.ResponseEntity;
+import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.util.ClassUtils;
 import org.springframework.web.context.request.async.DeferredResult;
 import org.springframework.web.context.request.async.WebAsyncTask;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+import static org.assertj.core.api.Assertions.assertThatNoException;
 
-/** Isolated, because other tests start applications, which reset the logging. */
-@Isolated
 class ReturnedWorkTests {
 
-	private final Logger logger = (Logger) LoggerFactory.getLogger(ReturnedWork.class);
-
-	private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-
-	@BeforeEach
-	void record() {
-		this.log.start();
-		this.logger.addAppender(this.log);
-	}
-
-	@AfterEach
-	void stopRecording() {
-		this.logger.detachAppender(this.log);
-	}
+	private final ApplicationContextRunner runner = new ApplicationContextRunner()
+		.withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class));
 
 	@ParameterizedTest
 	@CsvSource({ "entityOfFlux, Flux", "monoOfEntityOfFlux, Flux", "callable, Callable", "task, Export",
@@ -85,103 +70,97 @@ class ReturnedWorkTests {
 			"futures, CompletableFuture", "futureOfStream, Stream", "array, Runnable", "wildcard, Mono", "job, Job",
 			"step, Step", "bounded, Runnable", "runner, CommandLineRunner", "applicationRunner, ApplicationRunner",
 			"listener, ApplicationListener", "converter, Converter", "ownRunner, Seed", "ownListener, Refreshes",
-			"body, Body" })
-	void aDeclaredTypeWithWorkGetsOneWarning(String name, String workType) {
-		ReturnedWork work = new ReturnedWork(method(name), false);
-		work.checkDeclaration();
-		work.checkResult(Flux.just("a"));
-		assertThat(warnings()).singleElement().asString().contains("Results." + name + " returns a " + workType + ",");
+			"body, Body", "singleton, SmartInitializingSingleton", "ownSingleton, Warmer",
+			"initializing, InitializingBean", "lifecycle, SmartLifecycle" })
+	void aDeclaredTypeWithWorkIsRefusedUnlessItIsIntended(String name, String workType) {
+		assertThatIllegalArgumentException().isThrownBy(new ReturnedWork(method(name), false)::checkDeclaration)
+			.withMessageContaining("it returns a " + workType + ",");
+		assertThatNoException().isThrownBy(new ReturnedWork(method(name), true)::checkDeclaration);
 	}
 
 	@ParameterizedTest
 	@ValueSource(strings = { "nothing", "text", "entity", "mono", "flux", "future", "stage", "asyncFuture", "lists",
 			"constant", "comparable", "projection", "type", "anything", "comparator", "download", "page", "best",
 			"nested", "asyncTask", "plainComparable", "iterable", "resource", "streamable", "closeable", "statistics",
-			"date", "invoice", "order", "handle" })
-	void otherTypesGetNoWarning(String name) {
-		new ReturnedWork(method(name), false).checkDeclaration();
-		assertThat(warnings()).isEmpty();
+			"date", "invoice", "order", "handle", "template" })
+	void otherTypesAreAccepted(String name) {
+		assertThatNoException().isThrownBy(new ReturnedWork(method(name), false)::checkDeclaration);
 	}
 
 	@Test
-	void theFirstResultWithWorkGetsAWarningIfItsTypeIsNotDeclared() {
-		ReturnedWork work = new ReturnedWork(method("anything"), false);
-		work.checkResult(null);
-		work.checkResult(Optional.empty());
-		work.checkResult(ResponseEntity.ok("text"));
-		work.checkResult((Principal) () -> "alice");
-		assertThat(warnings()).isEmpty();
+	void aResultWithWorkIsRefusedIfItsTypeIsNotDeclared() {
 		Callable<String> export = () -> "text";
-		work.checkResult(ResponseEntity.ok(export));
-		work.checkResult(export);
-		assertThat(warnings()).singleElement().asString().contains("Results.anything returns a Callable,");
-	}
-
-	@Test
-	void aListenerIsWorkWhetherItIsALambdaOrAClass() {
-		ApplicationListener<ContextRefreshedEvent> lambda = (event) -> {
+		ApplicationListener<ContextRefreshedEvent> listener = (event) -> {
 		};
-		new ReturnedWork(method("anything"), false).checkResult(lambda);
-		new ReturnedWork(method("anything"), false).checkResult(new Refreshes());
-		assertThat(warnings()).hasSize(2);
+		SmartInitializingSingleton singleton = () -> {
+		};
+		ReturnedWork work = new ReturnedWork(method("anything"), false);
+		assertThatIllegalStateException().isThrownBy(() -> work.checkResult(ResponseEntity.ok(export)))
+			.withMessageContaining("Results.anything has run, and has returned a Callable,");
+		for (Object result : List.of(export, listener, singleton, new Refreshes(), Optional.of(Flux.just("a")))) {
+			assertThat(work.findFailure(result)).isNotNull();
+			assertThat(new ReturnedWork(method("anything"), true).findFailure(result)).isNull();
+		}
 	}
 
 	@Test
-	void ordinaryResultsGetNoWarning() {
+	void ordinaryResultsAreAccepted() {
 		Projection projection = new SpelAwareProxyProjectionFactory().createProjection(Projection.class,
 				Map.of("name", "alice"));
 		List<Object> results = List.of("text", 1, new int[0], List.of(), Map.of(), new Invoice(), projection,
 				new ByteArrayResource(new byte[0]), Page.empty(), Streamable.of(List.of()), Streamable.of("a"),
-				Comparator.naturalOrder(), new IntSummaryStatistics(), LocalDate.EPOCH, new StringReader(""));
-		for (Object result : results) {
-			new ReturnedWork(method("anything"), false).checkResult(result);
-		}
-		assertThat(warnings()).isEmpty();
-	}
-
-	@Test
-	void aBeanMethodThatReturnsARunnerGetsTheWarningAtTheStart() {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class))
-			.withUserConfiguration(Runners.class)
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(warnings()).singleElement().asString().contains("Runners.seed returns a CommandLineRunner");
+				Comparator.naturalOrder(), new IntSummaryStatistics(), LocalDate.EPOCH, new StringReader(""),
+				Optional.empty(), ResponseEntity.ok("text"), (Principal) () -> "alice");
+		ReturnedWork work = new ReturnedWork(method("anything"), false);
+		assertThat(results).allSatisfy(work::checkResult);
+		assertThat(work.findFailure(null)).isNull();
 	}
 
 	@Test
 	void aFutureIsWorkOnlyUntilItIsDone() {
 		ReturnedWork work = new ReturnedWork(method("asyncFuture"), false);
-		FutureTask<String> finished = new FutureTask<>(() -> "text");
-		finished.run();
-		work.checkResult(finished);
-		assertThat(warnings()).isEmpty();
-		work.checkResult(new FutureTask<>(() -> "text"));
-		assertThat(warnings()).singleElement().asString().contains("Results.asyncFuture returns a FutureTask,");
+		FutureTask<String> task = new FutureTask<>(() -> "text");
+		assertThat(work.findFailure(task)).hasMessageContaining("has returned a FutureTask,");
+		task.run();
+		assertThat(work.findFailure(task)).isNull();
 	}
 
 	@Test
-	void aResultThatCannotBeInspectedIsSkipped() {
-		new ReturnedWork(method("anything"), false).checkResult(new ResponseEntity<String>(HttpStatus.OK) {
+	void aFutureForWhichTheLockLastsIsAccepted() {
+		assertThatNoException()
+			.isThrownBy(() -> new ReturnedWork(method("stage"), false).checkResult(new CompletableFuture<>()));
+	}
+
+	@Test
+	void aResultThatCannotBeInspectedIsAccepted() {
+		assertThat(new ReturnedWork(method("anything"), false).findFailure(new ResponseEntity<String>(HttpStatus.OK) {
 			@Override
 			public String getBody() {
 				throw new IllegalStateException("the body was already consumed");
 			}
-		});
-		assertThat(warnings()).isEmpty();
+		})).isNull();
+	}
+
+	@ParameterizedTest
+	@ValueSource(classes = { Runners.class, Singletons.class, Exports.class })
+	void aMethodThatReturnsWorkFailsTheStart(Class<?> bean) {
+		this.runner.withUserConfiguration(bean)
+			.run((context) -> assertThat(context).getFailure()
+				.hasStackTraceContaining(bean.getSimpleName() + ".work cannot work: it returns a ")
+				.hasStackTraceContaining("Put @WithLock on")
+				.hasStackTraceContaining("returnsUnlockedWork = true"));
 	}
 
 	@Test
-	void anApplicationStartsAndWarnsOfEachMethodOnceUnlessItsAnnotationAcceptsTheWork() {
-		new ApplicationContextRunner().withConfiguration(AutoConfigurations.of(WithLockAutoConfiguration.class))
-			.withBean("one", Exports.class)
-			.withBean("other", Exports.class)
-			.run((context) -> assertThat(context).hasNotFailed());
-		assertThat(warnings()).singleElement()
-			.asString()
-			.contains("Exports.export returns a Callable", "Put @WithLock on", "returnsUnlockedWork = true");
+	void valuesAndIntendedWorkStart() {
+		this.runner.withBean(Offers.class).run((context) -> assertThat(context).hasNotFailed());
 	}
 
-	private List<String> warnings() {
-		return this.log.list.stream().map(ILoggingEvent::getFormattedMessage).toList();
+	/** Without a client, the attempt to take the lock fails. */
+	@Test
+	void theCallbackOfASingletonTakesItsOwnLock() {
+		this.runner.withUserConfiguration(LockedCallback.class)
+			.run((context) -> assertThat(context).getFailure().hasMessageContaining("@WithLock needs a LockClient"));
 	}
 
 	private static Method method(String name) {
@@ -223,6 +202,16 @@ class ReturnedWorkTests {
 		ApplicationRunner applicationRunner();
 
 		ApplicationListener<ContextRefreshedEvent> listener();
+
+		SmartInitializingSingleton singleton();
+
+		Warmer ownSingleton();
+
+		InitializingBean initializing();
+
+		SmartLifecycle lifecycle();
+
+		JdbcTemplate template();
 
 		Order order();
 
@@ -378,15 +367,46 @@ class ReturnedWorkTests {
 	@Configuration(proxyBeanMethods = false)
 	static class Runners {
 
-		/**
-		 * Lazy, because the creation takes the lock, and the test has no lock service.
-		 */
 		@Bean
-		@Lazy
 		@WithLock("seed")
-		CommandLineRunner seed() {
+		CommandLineRunner work() {
 			return (arguments) -> {
 			};
+		}
+
+	}
+
+	@Configuration
+	static class Singletons {
+
+		@Bean
+		@WithLock("seed")
+		SmartInitializingSingleton work() {
+			return () -> {
+			};
+		}
+
+	}
+
+	@Configuration(proxyBeanMethods = false)
+	static class LockedCallback {
+
+		@Bean
+		SmartInitializingSingleton warmer() {
+			return new Warmer();
+		}
+
+	}
+
+	static class Warmer implements SmartInitializingSingleton {
+
+		@Override
+		@WithLock("cache")
+		public void afterSingletonsInstantiated() {
+		}
+
+		public boolean isWarm() {
+			return true;
 		}
 
 	}
@@ -394,7 +414,7 @@ class ReturnedWorkTests {
 	static class BaseExports {
 
 		@WithLock("export")
-		Callable<String> export() {
+		Callable<String> work() {
 			return () -> "base";
 		}
 
@@ -403,9 +423,13 @@ class ReturnedWorkTests {
 	static class Exports extends BaseExports {
 
 		@Override
-		Callable<String> export() {
+		Callable<String> work() {
 			return () -> "text";
 		}
+
+	}
+
+	static class Offers {
 
 		@WithLock("offers")
 		<T extends Comparable<? super T>> T best(List<T> offers) {
