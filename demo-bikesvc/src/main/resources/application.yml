@@ -7,6 +7,7 @@ spring:
     name: bikesvc
   config:
     # Reads properties from /config/bikesvc in ZooKeeper. They override this file, and can change at run time.
+    # The import is optional only because this file has all that the demo needs. A real application writes "zookeeper:".
     import: "optional:zookeeper:"
   lifecycle:
     # At shutdown, requests in progress get this time to finish and release their locks.
@@ -22,7 +23,7 @@ spring:
     zookeeper:
       connect-string: 127.0.0.1:2181,127.0.0.1:2182,127.0.0.1:2183
       session-timeout: 10s
-      # If ZooKeeper is unreachable at startup, the import above waits this long for each path that it reads.
+      # If ZooKeeper is unreachable at startup, the import above waits this long.
       connection-timeout: 3s
       discovery:
         # Registers the address on which the server listens.

@@ -8,4 +8,7 @@ spring:
       discovery:
         enabled: true
   config:
-    import: "optional:configserver:,optional:zookeeper:"
+    import: "optional:configserver:,zookeeper:"
+roster:
+  config:
+    snapshot-file: /var/lib/trips/config.json

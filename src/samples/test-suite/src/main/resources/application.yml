@@ -2,7 +2,7 @@ spring:
   application:
     name: billing
   config:
-    import: optional:zookeeper:${ZOOKEEPER:zookeeper:2281}
+    import: zookeeper:${ZOOKEEPER:zookeeper:2281}
   cloud:
     zookeeper:
       connect-string: ${ZOOKEEPER:zookeeper:2281}
@@ -18,6 +18,8 @@ spring:
           truststore:
             location: file:/etc/billing/roster-ca.p12
 roster:
+  config:
+    snapshot-file: /var/lib/billing/config.json
   zookeeper:
     username: billing
     password: ${ZOOKEEPER_PASSWORD}

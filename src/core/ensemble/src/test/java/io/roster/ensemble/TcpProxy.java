@@ -28,6 +28,8 @@ public final class TcpProxy implements AutoCloseable {
 
 	private volatile boolean refusing;
 
+	private volatile boolean passingOnlyHandshakes;
+
 	private volatile long delayNanos;
 
 	private volatile OutputStream recorder = OutputStream.nullOutputStream();
@@ -105,6 +107,11 @@ public final class TcpProxy implements AutoCloseable {
 		List<Line> open = this.lines.stream().filter((line) -> !line.stalled).toList();
 		open.forEach((line) -> line.stalled = true);
 		return open.size();
+	}
+
+	/** Lets each client connect, and loses all its later requests, for ever. */
+	public void passOnlyHandshakes() {
+		this.passingOnlyHandshakes = true;
 	}
 
 	/** How many connections there are. */
@@ -200,10 +207,13 @@ public final class TcpProxy implements AutoCloseable {
 			try {
 				InputStream in = from.getInputStream();
 				OutputStream out = to.getOutputStream();
+				boolean isHandshake = true;
 				for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
 					LockSupport.parkNanos(TcpProxy.this.delayNanos);
 					awaitPassage(requests);
-					if (!this.stalled) {
+					boolean isLost = TcpProxy.this.passingOnlyHandshakes && requests && !isHandshake;
+					isHandshake = false;
+					if (!this.stalled && !isLost) {
 						TcpProxy.this.recorder.write(buffer, 0, read);
 						out.write(buffer, 0, read);
 					}

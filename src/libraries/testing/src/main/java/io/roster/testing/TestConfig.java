@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Pushes configuration values to the application under test, as {@code roster config set}
  * does. Inject this bean into a test that is annotated with {@link EmbeddedRoster}. The
- * application must set {@code spring.config.import=optional:zookeeper:}. A value remains
- * in effect for all tests that share the application context.
+ * application must set {@code spring.config.import=zookeeper:}. A value remains in effect
+ * for all tests that share the application context.
  */
 public final class TestConfig {
 
@@ -148,7 +148,7 @@ public final class TestConfig {
 			Thread.sleep(10);
 		}
 		throw new IllegalStateException(
-				"the application has not read it. Does it have spring.config.import=optional:zookeeper:?");
+				"the application has not read it. Does it have spring.config.import=zookeeper:?");
 	}
 
 }

@@ -20,7 +20,7 @@ import org.springframework.context.annotation.Bean;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-@SpringBootTest(properties = "spring.config.import=optional:zookeeper:")
+@SpringBootTest(properties = "spring.config.import=zookeeper:")
 @EmbeddedRoster
 class TestConfigTests {
 

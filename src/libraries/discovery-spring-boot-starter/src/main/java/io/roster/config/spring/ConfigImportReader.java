@@ -1,12 +1,10 @@
 package io.roster.config.spring;
 
-import java.io.IOException;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.ConfigImportLoader.PendingImport;
@@ -16,10 +14,8 @@ import io.roster.config.spring.startup.FallbackRule;
 import io.roster.config.spring.startup.StartCheck;
 import io.roster.config.spring.trial.ConfigState;
 import io.roster.config.spring.values.ImportedValues;
-import io.roster.config.spring.values.StoredValues;
 import io.roster.config.spring.values.ValueHistory;
 import io.roster.coordination.ClientTls;
-import io.roster.coordination.ConnectionProblem;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.ZnodeAccess;
@@ -28,7 +24,6 @@ import org.apache.curator.ensemble.EnsembleProvider;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.beans.factory.support.DefaultSingletonBeanRegistry;
@@ -38,7 +33,6 @@ import org.springframework.boot.bootstrap.BootstrapRegistry.InstanceSupplier;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
 import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.logging.DeferredLogFactory;
 import org.springframework.cloud.bootstrap.BootstrapImportSelectorConfiguration;
 import org.springframework.cloud.zookeeper.CuratorFactory;
@@ -58,19 +52,15 @@ import org.springframework.security.crypto.encrypt.TextEncryptor;
  * and the credentials of ZooKeeper. The connection becomes the {@link CuratorFramework}
  * bean of the application.
  * <p>
- * If ZooKeeper does not answer, the start waits once, for the connection timeout. Then
- * the application starts with its {@link ValuesFile}, and reads the imported values as
- * soon as ZooKeeper answers. Without that file, only an application with
- * {@code optional:zookeeper:} starts.
+ * {@link FirstRead} decides what happens if ZooKeeper does not answer. An application
+ * that starts nevertheless reads the imported values as soon as ZooKeeper answers.
  * <p>
- * In a test, an optional import does not wait if the connection is refused. A test slice
- * skips an optional import, unless the test has its own address or import. The bootstrap
- * context of a test skips what the application would skip: see {@link BootstrapOfTest}.
+ * A test slice skips the import, unless the test has its own address or import. The
+ * bootstrap context of a test skips what the application would skip: see
+ * {@link BootstrapOfTest}.
  */
 @Order(ConfigDataEnvironmentPostProcessor.ORDER + 1)
 public final class ConfigImportReader implements EnvironmentPostProcessor {
-
-	private static final String CONNECT_STRING = "spring.cloud.zookeeper.connect-string";
 
 	/**
 	 * The bean name that Spring Cloud ZooKeeper uses for the client.
@@ -116,14 +106,14 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		else if (!ZnodeConfigResource.isEnabled(Binder.get(environment))) {
 			remove(imports, sources);
 		}
-		else if (isBootstrap(application) && isSkippedByTest(environment, imports)) {
+		else if (isBootstrap(application) && isSkippedByTest(environment)) {
 			this.bootstrap.addCloseListener((event) -> BootstrapOfTest.skipImport(event.getApplicationContext()));
 			remove(imports, sources);
 		}
 		else if (!isBootstrap(application) && (BootstrapOfTest.hasSkippedImport(application)
-				|| isSkippedBySlice(new TestEnvironment(environment), imports))) {
-			this.log.info("This test slice skips the optional configuration in ZooKeeper. To read it, set "
-					+ CONNECT_STRING + " in the properties of the test");
+				|| isSkippedBySlice(new TestEnvironment(environment)))) {
+			this.log.info("This test slice skips the configuration in ZooKeeper. To read it, set "
+					+ ConnectString.PROPERTY + " in the properties of the test");
 			remove(imports, sources);
 		}
 		else if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
@@ -139,7 +129,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	}
 
 	/** Decides for a bootstrap context what the application would decide without it. */
-	private static boolean isSkippedByTest(ConfigurableEnvironment bootstrap, List<PendingImport> imports) {
+	private static boolean isSkippedByTest(ConfigurableEnvironment bootstrap) {
 		TestEnvironment test = new TestEnvironment(bootstrap);
 		if (!test.isTest() || test.hasEmbeddedRoster()) {
 			return false;
@@ -150,13 +140,11 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 		boolean hasOwnBootstrapFile = test.overrides("spring.cloud.bootstrap.name")
 				|| test.overrides("spring.cloud.bootstrap.location");
-		return !hasOwnBootstrapFile && isSkippedBySlice(test, imports)
-				&& isSkippedBySlice(new TestEnvironment(application), imports);
+		return !hasOwnBootstrapFile && isSkippedBySlice(test) && isSkippedBySlice(new TestEnvironment(application));
 	}
 
-	private static boolean isSkippedBySlice(TestEnvironment test, List<PendingImport> imports) {
-		return test.isSlice() && imports.stream().allMatch((pending) -> pending.resource.optional)
-				&& !test.overrides(CONNECT_STRING) && !test.overrides("spring.config.import");
+	private static boolean isSkippedBySlice(TestEnvironment test) {
+		return test.isSlice() && !test.overrides(ConnectString.PROPERTY) && !test.overrides("spring.config.import");
 	}
 
 	/** The build has no ensemble, but other beans depend on the client. */
@@ -198,11 +186,14 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		ClientTls tls = this.bootstrap.getOrElse(ClientTls.class, null);
 		CoordinationOptions options = CoordinationOptions.defaults().withAccess(access).withTls(tls);
 		ConfigMirrors mirrors = new ConfigMirrors(Coordination.over(client, options), config.values().contexts());
-		ValuesFile file = ValuesFile.of(environment, config.values().contexts());
-		config.start(read(mirrors, imports, properties, config, file));
+		// A test must neither get the values of another run, nor replace those of a real
+		// instance.
+		ValuesFile file = new TestEnvironment(environment).isTest() ? null
+				: ValuesFile.of(environment, properties.getConnectString(), config.values().contexts());
 		boolean isBootstrap = isBootstrap(application);
 		StartCheck check;
 		try {
+			config.start(new FirstRead(config, mirrors, requiredContexts(imports), properties, file, this.log).read());
 			// The bootstrap context cannot use its own TextEncryptor yet, so only the
 			// application's import decides whether the start fails.
 			FallbackRule rule = isBootstrap ? null : new FallbackRule(config, new PeerReports(client));
@@ -265,82 +256,11 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
-	private StoredValues read(ConfigMirrors mirrors, List<PendingImport> imports, ZookeeperProperties properties,
-			ConfigState config, @Nullable ValuesFile file) {
-		boolean inTest = new TestEnvironment(config.environment()).isTest();
-		CuratorFramework client = mirrors.coordination().client();
-		List<String> requiredContexts = imports.stream()
+	private static Set<String> requiredContexts(List<PendingImport> imports) {
+		return imports.stream()
 			.filter((pending) -> !pending.resource.optional)
 			.map((pending) -> ImportedValues.toContextPath(pending.getName()))
-			.toList();
-		try {
-			boolean skipsWait = inTest && requiredContexts.isEmpty()
-					&& ConnectString.isRefused(client.getZookeeperClient().getCurrentConnectionString());
-			if (!skipsWait && awaitConnection(client, properties)) {
-				try {
-					return readFromZooKeeper(mirrors, requiredContexts, config);
-				}
-				catch (IllegalStateException ex) {
-					// The file also helps if the connection is lost during the read.
-					if (file == null || client.getZookeeperClient().isConnected()) {
-						throw ex;
-					}
-				}
-			}
-			String address = properties.getConnectString();
-			String problem = Objects.requireNonNullElse(ConnectionProblem.find(address, mirrors.coordination().tls()),
-					"No ZooKeeper ensemble answers at " + address);
-			String message = "The configuration in ZooKeeper was not read. " + problem + " (" + CONNECT_STRING + ")";
-			if (skipsWait) {
-				// Most tests are meant to run without stored values.
-				this.log.warn(message);
-				return StoredValues.NONE;
-			}
-			this.log.error(message);
-			String remedy = "Set roster.config.snapshot-file for a start with the last values.";
-			if (file != null) {
-				try {
-					return readSnapshot(file);
-				}
-				catch (IOException ex) {
-					// A failed start prints only its exception, and not this log.
-					remedy = "The snapshot %s is not used: %s.".formatted(file.path(), ex.getMessage());
-					this.log.warn(remedy);
-				}
-			}
-			if (!requiredContexts.isEmpty()) {
-				throw new InvalidConfigurationPropertyValueException(CONNECT_STRING, address,
-						problem + ", and spring.config.import=zookeeper: needs one. "
-								+ "Write optional:zookeeper: for an application that may start without it. " + remedy);
-			}
-		}
-		catch (RuntimeException ex) {
-			if (!requiredContexts.isEmpty()) {
-				mirrors.coordination().close();
-				client.close();
-				throw ex;
-			}
-			this.log.error("The configuration in ZooKeeper was not read", ex);
-		}
-		return StoredValues.NONE;
-	}
-
-	private StoredValues readFromZooKeeper(ConfigMirrors mirrors, List<String> requiredContexts, ConfigState config) {
-		return mirrors.read(StoredValues.NONE, (context, denial) -> {
-			if (requiredContexts.contains(context)) {
-				throw new IllegalStateException(denial);
-			}
-			this.log.error("The configuration in znode " + context + " was not read. " + denial);
-			config.markIncomplete(context);
-		});
-	}
-
-	private StoredValues readSnapshot(ValuesFile file) throws IOException {
-		ValuesFile.Content content = file.read();
-		long minutes = Math.max(0, Duration.between(content.savedAt(), Instant.now()).toMinutes());
-		this.log.warn("The application starts with the values in %s, which were saved %d h %d min ago"
-			.formatted(file.path(), minutes / 60, minutes % 60));
-		return content.values();
+			.collect(Collectors.toSet());
 	}
 
 	private CuratorFramework newClient(ZookeeperProperties properties) {
@@ -382,17 +302,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			}
 			// The bean that is registered first is destroyed last.
 			beans.registerDisposableBean(CLIENT_BEAN, client::close);
-		}
-	}
-
-	private static boolean awaitConnection(CuratorFramework client, ZookeeperProperties properties) {
-		try {
-			return client.blockUntilConnected((int) properties.getConnectionTimeout().toMillis(),
-					TimeUnit.MILLISECONDS);
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			return false;
 		}
 	}
 

@@ -1,6 +1,7 @@
 package io.roster.config.spring;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.HashMap;
@@ -12,8 +13,11 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
+import io.roster.config.ConfigZnodes;
+import io.roster.config.spring.values.BoundedReads;
 import io.roster.config.spring.values.StoredValues;
 import io.roster.config.spring.values.StoredValues.StoredValue;
 import io.roster.config.spring.values.ValueAddress;
@@ -113,6 +117,30 @@ public final class ConfigMirrors {
 	}
 
 	/**
+	 * Reads the values for a start, as {@link #read} does, but waits only for the
+	 * connection timeout if the connection breaks. If ZooKeeper has lost its data since
+	 * the given values were saved, carries them over for each context that has had no
+	 * value since.
+	 */
+	StoredValues readFirst(StoredValues saved, BiConsumer<String, String> onDenied) {
+		int connectionTimeout = this.coordination.client().getZookeeperClient().getConnectionTimeoutMs();
+		return readAfter((seen) -> saved.limitedTo(findUnwrittenContexts(seen)), connectionTimeout, onDenied);
+	}
+
+	/** The child version shows whether an empty context has had values. */
+	private Set<String> findUnwrittenContexts(Map<String, Snapshot> snapshots) {
+		Set<String> unwritten = new HashSet<>();
+		this.mirrors.forEach((context, mirror) -> {
+			Snapshot snapshot = Objects.requireNonNull(snapshots.get(context));
+			int childChanges = snapshot.node(mirror.root()).map(Node::stat).map(Stat::getCversion).orElse(0);
+			if (!isDenied(mirror) && snapshot.size() == 0 && childChanges == 0) {
+				unwritten.add(context);
+			}
+		});
+		return unwritten;
+	}
+
+	/**
 	 * Reads the values from the mirrors. Blocks, and retries while changes are arriving,
 	 * to avoid a partial transaction in the result. After {@link #MAX_READ_ATTEMPTS}
 	 * attempts, accepts values that are still changing.
@@ -122,12 +150,16 @@ public final class ConfigMirrors {
 	 * @param onDenied callback that receives the context and the reason for each
 	 * unreadable context, whose values are retained, and for each single unreadable or
 	 * oversized znode, which is skipped
-	 * @throws IllegalStateException if the connection is lost, the read times out or the
-	 * callback throws an exception
+	 * @throws IllegalStateException if the connection is lost, or the read times out
 	 */
 	StoredValues read(StoredValues before, BiConsumer<String, String> onDenied) {
+		return readAfter((seen) -> before, READ_TIMEOUT_MILLIS, onDenied);
+	}
+
+	private StoredValues readAfter(Function<Map<String, Snapshot>, StoredValues> before, int brokenTimeoutMillis,
+			BiConsumer<String, String> onDenied) {
 		try {
-			for (int attempts = 1; awaitMirrors(); attempts++) {
+			for (int attempts = 1; awaitMirrors(brokenTimeoutMillis); attempts++) {
 				Map<String, Snapshot> seen = snapshots();
 				// ZooKeeper delivers the responses to these requests after all events of
 				// the transactions in the snapshots.
@@ -138,7 +170,7 @@ public final class ConfigMirrors {
 				if (areLoadedOrDenied() && (seen.equals(snapshots()) || attempts >= MAX_READ_ATTEMPTS)) {
 					Map<ValueAddress, StoredValue> found = extractValues(seen, onDenied);
 					long revision = seen.values().stream().mapToLong(Snapshot::revision).reduce(0, Math::max);
-					return before.next(found, tree, revision);
+					return before.apply(seen).next(found, tree, revision);
 				}
 			}
 			throw new KeeperException.ConnectionLossException();
@@ -150,12 +182,20 @@ public final class ConfigMirrors {
 		}
 	}
 
-	/** Polls, because a mirror publishes no event for a denial. */
-	private boolean awaitMirrors() throws InterruptedException {
-		for (int waited = 0; waited < READ_TIMEOUT_MILLIS
+	/**
+	 * Polls, because a mirror publishes no event for a denial.
+	 * @param brokenTimeoutMillis the limit of the whole wait once the connection has
+	 * broken
+	 */
+	private boolean awaitMirrors(int brokenTimeoutMillis) throws InterruptedException {
+		int timeout = READ_TIMEOUT_MILLIS;
+		for (int waited = 0; waited < timeout
 				&& this.coordination.currentHandle() != null; waited += POLL_INTERVAL_MILLIS) {
 			if (areLoadedOrDenied()) {
 				return true;
+			}
+			if (!this.coordination.client().getZookeeperClient().isConnected()) {
+				timeout = brokenTimeoutMillis;
 			}
 			Thread.sleep(POLL_INTERVAL_MILLIS);
 		}
@@ -180,30 +220,36 @@ public final class ConfigMirrors {
 
 	/**
 	 * The markers identify ZooKeeper's data tree: none survives a loss of all data.
-	 * Blocks for one request per znode.
+	 * Roster's own znode also survives the deletion of all configuration. Blocks for one
+	 * request per znode.
 	 */
-	private Set<String> readTreeMarkers() throws Exception {
+	private Set<String> readTreeMarkers() throws KeeperException {
 		CuratorFramework client = this.coordination.client();
+		BoundedReads reads = new BoundedReads(client, Duration.ofMillis(READ_TIMEOUT_MILLIS));
 		Set<String> markers = new HashSet<>();
 		Set<String> paths = new HashSet<>(this.mirrors.keySet());
 		for (String context : this.mirrors.keySet()) {
-			String topLevelPath = context.replaceFirst("(?<=.)/.*", "");
-			paths.add(topLevelPath);
+			paths.add(topLevelPath(context));
 		}
+		paths.add(topLevelPath(ConfigZnodes.HISTORY));
 		for (String path : paths) {
 			try {
-				Stat stat = client.checkExists().forPath(path);
+				Stat stat = reads.stat(path);
 				// Skip the root znode, which is identical in every ensemble.
-				if (stat != null && stat.getCzxid() != 0) {
+				if (stat.getCzxid() != 0) {
 					markers.add(stat.getCzxid() + " at " + stat.getCtime());
 				}
 			}
-			catch (KeeperException.NoAuthException ex) {
+			catch (KeeperException.NoNodeException | KeeperException.NoAuthException ex) {
 				// The remaining markers identify the tree.
 			}
 		}
 		markers.add(StoredValues.SESSION_MARKER + client.getZookeeperClient().getInstanceIndex());
 		return markers;
+	}
+
+	private static String topLevelPath(String path) {
+		return path.replaceFirst("(?<=.)/.*", "");
 	}
 
 	private Map<ValueAddress, StoredValue> extractValues(Map<String, Snapshot> snapshots,

@@ -17,7 +17,7 @@ import org.springframework.boot.context.properties.source.InvalidConfigurationPr
  */
 public final class ConnectString {
 
-	private static final String PROPERTY = "spring.cloud.zookeeper.connect-string";
+	static final String PROPERTY = "spring.cloud.zookeeper.connect-string";
 
 	private static final String FORMAT_HINT = "It must be host:port pairs separated by commas, such as "
 			+ "zk-1:2181,zk-2:2181,zk-3:2181, with an optional path (/some/root) behind the last one";

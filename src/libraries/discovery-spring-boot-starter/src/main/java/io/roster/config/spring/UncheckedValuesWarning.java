@@ -32,7 +32,7 @@ final class UncheckedValuesWarning implements SpringApplicationRunListener {
 			log.warn("The values in ZooKeeper are not checked, so a bad value can break this application. "
 					+ "They come from Spring Cloud's bootstrap context, and the application has not inherited an "
 					+ "import from bootstrap.yml. To have them checked, remove spring-cloud-starter-bootstrap, move "
-					+ "the content of bootstrap.yml to application.yml, and list optional:zookeeper: in "
+					+ "the content of bootstrap.yml to application.yml, and list zookeeper: in "
 					+ "spring.config.import");
 			ReportPublisher.markParentsUnchecked(context);
 		}

@@ -9,9 +9,10 @@
  * <b>A pushed value reaches a bean.</b>
  * <ol>
  * <li>At startup, {@code ConfigImportReader} adds the property sources of
- * {@code ImportedValues} to the environment. {@code BeanUses} records each
- * {@code PropertyReader} of a bean. If a reader fails, {@code StartCheck} finds the last
- * good values in the {@code ValueHistory}, if the {@code FallbackRule} allows that.</li>
+ * {@code ImportedValues} to the environment, and {@code FirstRead} finds their values.
+ * {@code BeanUses} records each {@code PropertyReader} of a bean. If a reader fails,
+ * {@code StartCheck} finds the last good values in the {@code ValueHistory}, if the
+ * {@code FallbackRule} allows that.</li>
  * <li>When a znode changes, {@code ConfigUpdates} reads the {@code StoredValues} from
  * {@code ConfigMirrors}. {@code ConfigState} creates a {@code PropertyChange} for each
  * value that differs from the value in use.</li>

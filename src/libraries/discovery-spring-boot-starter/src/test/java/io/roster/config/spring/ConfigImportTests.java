@@ -113,7 +113,7 @@ class ConfigImportTests {
 			.isThrownBy(() -> start(NOWHERE, "--spring.config.import=zookeeper:",
 					"--spring.cloud.zookeeper.connection-timeout=1s"))
 			.withStackTraceContaining(NOWHERE)
-			.withStackTraceContaining("optional:zookeeper:");
+			.withStackTraceContaining("roster.config.snapshot-file");
 	}
 
 	@Test

@@ -125,28 +125,26 @@ class ConfigNextStartTests {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "single", true);
 		operator.write("shop.price=2", "limit.number=3");
 		operator.write("shop.price=x");
-		try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
+		try (ConfigurableApplicationContext fresh = operator.run(Beans.class, "roster.config.fallback=confirmed")) {
 			assertThat(state(fresh)).isEqualTo("2 {}{} 3");
 		}
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "shop.pause, 5s", "logging.level.typo, info", "worker.threads, 5" })
-	void theFirstInstanceLeavesOutAStepWhoseTypoReplacesAGoodValue(String key, String good) throws Exception {
+	void theFirstInstanceFailsOnAStepWhoseTypoReplacesAGoodValue(String key, String good) throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "typo-" + good, true);
 		operator.write("limit.number=3", key + "=" + good);
 		operator.write("limit.number=4", key + "=5 sec");
-		try (ConfigurableApplicationContext fresh = operator
-			.run(key.startsWith("worker") ? Worker.class : Beans.class)) {
-			assertThat(fresh.getEnvironment().getProperty(key)).isEqualTo(good);
-			assertThat(fresh.getEnvironment().getProperty("limit.number")).isEqualTo("3");
-		}
+		Class<?> beans = key.startsWith("worker") ? Worker.class : Beans.class;
+		assertThatThrownBy(() -> operator.run(beans).close()).hasStackTraceContaining("refuses " + key)
+			.hasStackTraceContaining("no running instance");
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "added, shop.pause, 5 sec", "unresolved, shop.price, ${PRICE_OF_SHOP}",
 			"encrypted, shop.price, {cipher}00", "rejected, limit.number, 250" })
-	void theFirstInstanceLeavesOutAnyOtherStepOnlyIfAsked(String name, String key, String bad) throws Exception {
+	void theFirstInstanceLeavesOutAStepOnlyIfAsked(String name, String key, String bad) throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, name, true);
 		operator.write("database.url=retired", "shop.price=2", "limit.number=3");
 		operator.write("database.url=live", key + "=" + bad);
@@ -162,72 +160,51 @@ class ConfigNextStartTests {
 	 */
 	@ParameterizedTest(name = "{0}")
 	@CsvSource(delimiter = '|', textBlock = """
-			# application   | step                               | running       | confirmed | default | always
-			one-typo        | shop.price=x                       | nothing       | true      | true    | true
-			nightly-job     | database.url=live shop.price=x     | nothing       | false     | true    | true
-			rolling-restart | database.url=live shop.price=x     | server        | true      | true    | true
-			beside-worker   | database.url=live shop.price=x     | server worker | false     | true    | true
-			only-worker     | database.url=live shop.price=x     | worker        | false     | false   | true
-			new-key         | database.url=live shop.pause=x     | nothing       | false     | false   | true
-			no-variable     | database.url=live shop.price=${NO} | nothing       | false     | false   | true
-			new-variable    | shop.seats=${NO}                   | nothing       | false     | false   | true
-			rotated-secret  | shop.price=${NO}                   | nothing       | true      | true    | true
+			# application   | step                               | running       | default | always
+			one-typo        | shop.price=x                       | nothing       | true    | true
+			nightly-job     | database.url=live shop.price=x     | nothing       | false   | true
+			rolling-restart | database.url=live shop.price=x     | server        | true    | true
+			beside-worker   | database.url=live shop.price=x     | server worker | false   | true
+			only-worker     | database.url=live shop.price=x     | worker        | false   | true
+			new-key         | database.url=live shop.pause=x     | nothing       | false   | true
+			no-variable     | database.url=live shop.price=${NO} | nothing       | false   | true
+			new-variable    | shop.seats=${NO}                   | nothing       | false   | true
+			rotated-secret  | shop.price=${NO}                   | nothing       | true    | true
 			""")
-	void whetherAnInstanceStartsBesideABadValueIsSettled(String name, String step, String running, boolean confirmed,
-			boolean byDefault, boolean always) throws Exception {
+	void whetherAnInstanceStartsBesideABadValueIsSettled(String name, String step, String running, boolean byDefault,
+			boolean always) throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, name, true);
 		operator.write("database.url=retired", "shop.price=2", "limit.number=3");
 		try (var server = running.contains("server") ? operator.run(Beans.class) : null;
 				var worker = running.contains("worker") ? operator.run(Worker.class) : null) {
 			long revision = operator.write(step.split(" "));
 			long peers = Stream.of(server, worker).filter(Objects::nonNull).count();
-			Map.of("roster.config.fallback=confirmed", confirmed, "unrelated=1", byDefault,
-					"roster.config.fallback=always", always)
-				.forEach((setting, starts) -> {
-					await().until(() -> new PeerReports(client).read(name)
-						.stream()
-						.filter((report) -> report.revision() >= revision)
-						.count() == peers);
-					var start = assertThatCode(() -> {
-						try (var fresh = operator.run(Beans.class, setting, Neighbours.FEW)) {
-							assertThat(fresh.getEnvironment().getProperty("database.url")).isEqualTo("retired");
-						}
-					}).as(setting);
-					if (starts) {
-						start.doesNotThrowAnyException();
+			Map.of("unrelated=1", byDefault, "roster.config.fallback=always", always).forEach((setting, starts) -> {
+				await().until(() -> new PeerReports(client).read(name)
+					.stream()
+					.filter((report) -> report.revision() >= revision)
+					.count() == peers);
+				var start = assertThatCode(() -> {
+					try (var fresh = operator.run(Beans.class, setting, Neighbours.FEW)) {
+						assertThat(fresh.getEnvironment().getProperty("database.url")).isEqualTo("retired");
 					}
-					else {
-						start.hasStackTraceContaining("The application refuses shop.");
-					}
-				});
-		}
-	}
-
-	@Test
-	void anUnknownFallbackFailsTheStart() {
-		ConfigOperator operator = new ConfigOperator(ensemble, client, "unknown");
-		assertThatThrownBy(() -> operator.run(Mail.class, "roster.config.fallback=often").close())
-			.hasMessageContaining("roster.config.fallback");
-	}
-
-	@Test
-	void aWorkerThatDoesNotReadTheBadValueHasNoVetoWhileAnInstanceRefusesTheStep() throws Exception {
-		ConfigOperator operator = new ConfigOperator(ensemble, client, "worker", true);
-		operator.write("shop.price=2", "limit.number=3");
-		PeerReports peers = new PeerReports(client);
-		try (ConfigurableApplicationContext worker = operator.run(Worker.class)) {
-			try (ConfigurableApplicationContext running = operator.run(Beans.class)) {
-				long step = operator.write("shop.price=x", "limit.number=4");
-				await().until(
-						() -> peers.read("worker").stream().filter((report) -> report.revision() >= step).count() == 2);
-				assertThat(worker.getEnvironment().getProperty("limit.number")).isEqualTo("4");
-				try (ConfigurableApplicationContext fresh = operator.run(Beans.class)) {
-					assertThat(state(fresh)).isEqualTo("2 {}{} 3").isEqualTo(state(running));
+				}).as(setting);
+				if (starts) {
+					start.doesNotThrowAnyException();
 				}
-			}
-			await().until(() -> peers.read("worker").size() == 1);
-			assertThatThrownBy(() -> operator.run(Beans.class).close()).hasMessageContaining("has accepted them");
+				else {
+					start.hasStackTraceContaining("The application refuses shop.");
+				}
+			});
 		}
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "often", "safe" })
+	void anUnknownFallbackFailsTheStart(String fallback) {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "unknown");
+		assertThatThrownBy(() -> operator.run(Mail.class, "roster.config.fallback=" + fallback).close())
+			.hasMessageContainingAll("roster.config.fallback", fallback, "Remove the property");
 	}
 
 	@Test

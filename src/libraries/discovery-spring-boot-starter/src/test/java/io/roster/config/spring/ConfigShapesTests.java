@@ -348,9 +348,9 @@ class ConfigShapesTests {
 		operator.write("mutable.number=8");
 		try (ConfigurableApplicationContext running = operator.run(Beans.class, "spring.cloud.refresh.enabled=false")) {
 			operator.push("mutable.number=x", "mutable.label=new");
-			try (ConfigurableApplicationContext next = operator.run(Beans.class)) {
-				assertThat(List.of(running, next)).allMatch((each) -> each.getBean(Mutable.class).getNumber() == 8);
-			}
+			assertThatException().isThrownBy(() -> operator.run(Beans.class).close())
+				.withStackTraceContaining("no running instance reports the same refusal");
+			assertThat(running.getBean(Mutable.class).getNumber()).isEqualTo(8);
 		}
 	}
 

@@ -13,6 +13,8 @@ import io.roster.config.spring.beans.Verdict;
 import io.roster.discovery.report.ReportOnConfig.Note;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
+import io.roster.ensemble.RefusingPort;
+import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryUntilElapsed;
@@ -22,10 +24,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.DisabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.context.properties.ConfigurationProperties;
@@ -39,7 +44,7 @@ import org.springframework.security.crypto.encrypt.Encryptors;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-/** An application starts while ZooKeeper does not answer, as after a power cut. */
+/** An application starts while ZooKeeper does not answer, or has lost its data. */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class ConfigSnapshotTests {
@@ -50,31 +55,29 @@ class ConfigSnapshotTests {
 
 	private static final String OPTIONAL = "--spring.config.import=optional:zookeeper:";
 
+	private static final String ADDRESS = "spring.cloud.zookeeper.connect-string=";
+
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
-	private final CuratorFramework client = CuratorFrameworkFactory.newClient(this.ensemble.connectString(),
-			new RetryUntilElapsed(60_000, 100));
-
-	private final ConfigOperator operator = new ConfigOperator(this.ensemble, this.client, "shop");
+	private ConfigOperator operator = connect();
 
 	private Path file;
 
 	private String withFile;
 
-	private boolean isStopped;
+	private String connectionTimeout = "30s";
 
 	@BeforeEach
 	void store(@TempDir Path folder) throws Exception {
 		this.file = folder.resolve("state/values");
 		this.withFile = "roster.config.snapshot-file=" + this.file;
-		this.client.start();
 		this.operator.write("price.cents=275", "database.url=production");
-		ConfigOperator.createBuckets(this.client);
+		ConfigOperator.createBuckets(this.operator.client());
 	}
 
 	@AfterEach
 	void stop() {
-		this.client.close();
+		this.operator.client().close();
 		this.ensemble.close();
 	}
 
@@ -194,12 +197,116 @@ class ConfigSnapshotTests {
 		}
 	}
 
+	@Test
+	void aFileCountsOnlyForItsOwnEnsemble() throws Exception {
+		start(REQUIRED, this.withFile).close();
+		stopZooKeeper();
+		String own = this.ensemble.connectString();
+		for (String other : List.of(own + "/production", RefusingPort.address())) {
+			assertThatThrownBy(() -> start(REQUIRED, this.withFile, ADDRESS + other).close())
+				.hasMessageContaining(this.file + " is not used: it belongs to the ensemble at " + own);
+		}
+		assertThat(stateAtStart(ADDRESS + RefusingPort.address() + "," + own + "/")).isEqualTo("275 production");
+	}
+
+	@Test
+	void aFileWithoutHostsCountsForEveryEnsemble() throws Exception {
+		Files.createDirectories(this.file.getParent());
+		Files.writeString(this.file, """
+				{"format":"roster-config-1","application":"shop","savedAt":1,"treeMarkers":["3 at 1"],
+				"contexts":["/config/shop,default","/config/application,default","/config/shop","/config/application"],
+				"values":[{"context":"/config/shop","property":"price.cents","text":"300","zxid":5,"time":1}]}""");
+		stopZooKeeper();
+		assertThat(stateAtStart()).isEqualTo("300 null");
+	}
+
+	@Test
+	void afterALossOfAllDataTheFileWinsUntilTheImportHasValues(CapturedOutput output) throws Exception {
+		new ConfigOperator(this.ensemble, this.operator.client(), "application").write("database.user=shared");
+		start(REQUIRED, this.withFile).close();
+		loseAllData();
+		assertThat(stateAtStart()).isEqualTo("275 production");
+		assertThat(output).contains("ZooKeeper has lost its data",
+				"[/config/application, /config/shop] in " + this.file, "delete the file");
+		this.operator.client().create().creatingParentsIfNeeded().forPath("/config/shop");
+		assertThat(stateAtStart("spring.profiles.active=added")).isEqualTo("275 production");
+		this.operator.write("database.url=restored");
+		try (ConfigurableApplicationContext next = start(REQUIRED, this.withFile)) {
+			assertThat(next.getBean(Database.class)).isEqualTo(new Database("restored", "shared"));
+			assertThat(next.getBean(Price.class).getCents()).isZero();
+		}
+		Files.delete(this.file);
+		try (ConfigurableApplicationContext next = start(REQUIRED, this.withFile)) {
+			assertThat(next.getBean(Database.class).user()).isNull();
+		}
+	}
+
+	@Test
+	void theValuesThatARunningInstanceHasKeptSurviveItsRestart() throws Exception {
+		try (ConfigurableApplicationContext running = start(REQUIRED, this.withFile,
+				"spring.cloud.zookeeper.session-timeout=4s")) {
+			loseAllData();
+			AWAIT.until(() -> this.operator.shown("database.url").contains("lost"));
+			assertThat(state(running)).isEqualTo("275 production");
+		}
+		assertThat(stateAtStart()).isEqualTo("275 production");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "/config/shop/price.cents /config/shop/database.url", "/config/shop", "/config" })
+	void deletedValuesDoNotComeBackFromTheFile(String paths) throws Exception {
+		start(REQUIRED, this.withFile).close();
+		for (String path : paths.split(" ")) {
+			this.operator.client().delete().deletingChildrenIfNeeded().forPath(path);
+		}
+		assertThat(stateAtStart()).isEqualTo("0 null");
+		assertThat(this.file).content().doesNotContain("production");
+	}
+
+	@Test
+	void valuesThatWereDeletedAfterARestoreDoNotComeBackFromTheFile() throws Exception {
+		start(REQUIRED, this.withFile).close();
+		loseAllData();
+		this.operator.write("price.cents=275", "database.url=production");
+		this.operator.write("price.cents", "database.url");
+		assertThat(stateAtStart()).isEqualTo("0 null");
+	}
+
+	@Test
+	void aStartFromTheFileFailsOnABadValueBecauseItsHistoryIsUnknown() throws Exception {
+		this.operator.write("price.cents=free");
+		start(REQUIRED, this.withFile, "price.cents=1").close();
+		stopZooKeeper();
+		assertThatThrownBy(this::stateAtStart).hasStackTraceContaining("refuses price.cents")
+			.hasStackTraceContaining("the last good values are unknown");
+		assertThat(stateAtStart("roster.config.fallback=always")).isEqualTo("0 production");
+	}
+
+	@Test
+	@Timeout(60)
+	void anApplicationStartsFromItsFileIfOnlyHandshakesAreAnswered() throws Exception {
+		try (TcpProxy proxy = new TcpProxy(this.ensemble.connectString())) {
+			String address = ADDRESS + proxy.connectString();
+			start(REQUIRED, this.withFile, address).close();
+			proxy.passOnlyHandshakes();
+			this.connectionTimeout = "4s";
+			assertThat(stateAtStart(address, "spring.cloud.zookeeper.session-timeout=4s")).isEqualTo("275 production");
+		}
+	}
+
+	private String stateAtStart(String... settings) {
+		String[] all = Stream.concat(Stream.of(REQUIRED, this.withFile), Stream.of(settings)).toArray(String[]::new);
+		try (ConfigurableApplicationContext context = start(all)) {
+			return state(context);
+		}
+	}
+
 	private ConfigurableApplicationContext start(String... settings) {
 		SpringApplication application = TestApplication.application(this.ensemble, TestApplication.NO_SERVER,
 				"spring.cloud.config.enabled=false");
 		application.addPrimarySources(List.of(Beans.class));
 		Stream<String> common = Stream.of("spring.application.name=shop", "spring.cloud.zookeeper.config.enabled=true",
-				"spring.cloud.zookeeper.connection-timeout=" + (this.isStopped ? "200ms" : "30s"),
+				"spring.cloud.zookeeper.connection-timeout=" + this.connectionTimeout,
 				"roster.discovery.startup-wait=0s");
 		application.addInitializers((context) -> context.getEnvironment()
 			.getPropertySources()
@@ -218,16 +325,32 @@ class ConfigSnapshotTests {
 			.collect(Collectors.toMap((parts) -> parts[0], (parts) -> parts[1]));
 	}
 
+	private ConfigOperator connect() {
+		CuratorFramework client = CuratorFrameworkFactory.newClient(this.ensemble.connectString(),
+				new RetryUntilElapsed(60_000, 100));
+		client.start();
+		return new ConfigOperator(this.ensemble, client, "shop");
+	}
+
+	private void loseAllData() throws Exception {
+		this.operator.client().close();
+		this.ensemble.stop(1);
+		this.ensemble.start(1, true);
+		this.ensemble.awaitQuorum(Duration.ofSeconds(60));
+		this.operator = connect();
+		ConfigOperator.createBuckets(this.operator.client());
+	}
+
 	private void stopZooKeeper() throws Exception {
 		AWAIT.until(() -> this.operator.report().isMissingNode());
 		this.ensemble.stop(1);
-		this.isStopped = true;
+		this.connectionTimeout = "200ms";
 	}
 
 	/** Returns when the running application has reported on the stored values. */
 	private void startZooKeeper() {
 		this.ensemble.start(1, false);
-		this.isStopped = false;
+		this.connectionTimeout = "30s";
 		AWAIT.until(() -> this.operator.revision() > 0);
 	}
 

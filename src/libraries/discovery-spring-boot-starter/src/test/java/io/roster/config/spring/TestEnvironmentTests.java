@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
+import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -48,7 +49,7 @@ class TestEnvironmentTests {
 
 	private static final String FOLDER = "test-environment.folder";
 
-	private static final String OPTIONAL = "optional:zookeeper:";
+	private static final String IMPORT = "zookeeper:";
 
 	@TempDir
 	static Path folder;
@@ -83,7 +84,7 @@ class TestEnvironmentTests {
 
 	@Test
 	void aProfileSwitchesTheImportOn() throws IOException {
-		writeFiles(OPTIONAL, "spring.cloud.zookeeper.enabled=false", "spring.cloud.zookeeper.enabled=true");
+		writeFiles(IMPORT, "spring.cloud.zookeeper.enabled=false", "spring.cloud.zookeeper.enabled=true");
 		run(Full.class, hasDatabase("stored"));
 	}
 
@@ -94,39 +95,52 @@ class TestEnvironmentTests {
 		run(JsonSlice.class, hasDatabase("own"));
 	}
 
-	@Test
-	void aTestStartsAndStopsWhenTheConnectionIsRefused() throws IOException {
+	@ParameterizedTest
+	@CsvSource({ "zookeeper:", "optional:zookeeper:" })
+	void aTestStartsAndStopsWhenTheConnectionIsRefused(String location) throws IOException {
 		try (RefusingPort refusing = RefusingPort.open()) {
-			writeFiles(OPTIONAL, "spring.cloud.zookeeper.connection-timeout=1h",
+			writeFiles(location, "spring.cloud.zookeeper.connection-timeout=1h",
 					"spring.cloud.zookeeper.connect-string=127.0.0.1:" + refusing.port());
 			run(Full.class, hasDatabase("own"));
 		}
 	}
 
 	@Test
-	void slicesDoNotConnect() throws IOException {
-		writeFiles(OPTIONAL, "", "");
+	void aTestStartsWhenTheServerIsSilent() throws IOException {
+		try (TcpProxy proxy = new TcpProxy(ensemble.connectString())) {
+			proxy.keepRequests();
+			writeFiles(IMPORT, "spring.cloud.zookeeper.connection-timeout=200ms",
+					"spring.cloud.zookeeper.connect-string=" + proxy.connectString());
+			run(JsonSlice.class, hasDatabase("own").andThen((context) -> proxy.mend()));
+		}
+	}
+
+	@Test
+	void aTestLeavesTheSnapshotFileAlone() throws IOException {
+		writeFiles(IMPORT, "roster.config.snapshot-file=${" + FOLDER + "}/values.json", "");
+		run(Full.class, hasDatabase("stored"));
+		assertThat(folder.resolve("values.json")).doesNotExist();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "zookeeper:", "optional:zookeeper:" })
+	void slicesDoNotConnect(String location) throws IOException {
+		writeFiles(location, "", "");
 		run(WebSlice.class, (context) -> assertThat(context.getBeansOfType(CuratorFramework.class)).isEmpty());
 		run(JsonSlice.class, hasDatabase("own"));
 	}
 
 	@Test
-	void aSliceReadsARequiredImport() throws IOException {
-		writeFiles("zookeeper:", "", "");
-		run(JsonSlice.class, hasDatabase("stored"));
-	}
-
-	@Test
 	void aSliceReadsFromItsOwnEnsemble() throws IOException {
-		writeFiles(OPTIONAL, "", "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
+		writeFiles(IMPORT, "", "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
 		run(JsonSlice.class, hasDatabase("stored"));
-		writeFiles(OPTIONAL, "ensemble=" + ensemble.connectString(), "");
+		writeFiles(IMPORT, "ensemble=" + ensemble.connectString(), "");
 		run(SliceWithAddress.class, hasDatabase("stored"));
 	}
 
 	@Test
 	void aSliceWithABootstrapContextDoesNotConnect() throws IOException {
-		writeBootstrapFiles(OPTIONAL, "");
+		writeBootstrapFiles(IMPORT, "");
 		run(SliceWithBootstrap.class, hasDatabase("own").andThen((context) -> {
 			var bootstrap = (ConfigurableApplicationContext) Objects.requireNonNull(context.getParent());
 			assertThat(bootstrap.getBeanFactory().getSingletonNames()).noneMatch((name) -> name.endsWith("Framework"));
@@ -143,15 +157,15 @@ class TestEnvironmentTests {
 
 	@Test
 	void otherTestsReadTheImportOfABootstrapContext() throws IOException {
-		writeBootstrapFiles(OPTIONAL, "");
+		writeBootstrapFiles(IMPORT, "");
 		run(FullWithBootstrap.class, hasDatabase("stored"));
-		writeBootstrapFiles(OPTIONAL, "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
+		writeBootstrapFiles(IMPORT, "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
 		run(SliceWithBootstrap.class, hasDatabase("stored"));
 	}
 
 	@Test
 	void aSliceReadsFromTheEnsembleInItsOwnBootstrapProfile() throws IOException {
-		writeBootstrapFiles(OPTIONAL, "");
+		writeBootstrapFiles(IMPORT, "");
 		String address = "spring.cloud.zookeeper.connect-string=" + ensemble.connectString();
 		Files.writeString(folder.resolve("application.properties"), address);
 		Path own = Files.writeString(folder.resolve("bootstrap-test.properties"), address);

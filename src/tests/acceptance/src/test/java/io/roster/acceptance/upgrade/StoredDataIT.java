@@ -194,8 +194,12 @@ class StoredDataIT {
 			.required("/api/v1/config/bikesvc")
 			.at("/properties/ride.price/value")
 			.asString();
+		// A file counts only for the hosts that it names, whose ports may be in use now.
+		String stopped = "127.0.0.1:" + FreePorts.next();
+		Files.writeString(data.values(),
+				Files.readString(data.values()).replaceAll("127\\.0\\.0\\.\\d+:\\d+", stopped));
 		try (RunningApplication bikes = RunningApplication.launchJar(Build.present().jar("demo-bikesvc"),
-				FreePorts.next(), this.temporary, "spring.cloud.zookeeper.connect-string=127.0.0.1:" + FreePorts.next(),
+				FreePorts.next(), this.temporary, "spring.cloud.zookeeper.connect-string=" + stopped,
 				"spring.cloud.zookeeper.connection-timeout=200ms",
 				"roster.locks.client.urls=http://127.0.0.1:" + FreePorts.next(),
 				"roster.config.snapshot-file=" + data.values())) {

@@ -1,10 +1,12 @@
 package io.roster.config.spring.report;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.config.spring.values.BoundedReads;
 import io.roster.discovery.ReportNode;
 import io.roster.discovery.report.InstanceReport;
 import io.roster.discovery.report.ReportOnConfig;
@@ -80,7 +82,7 @@ public final class PeerReports {
 
 	private List<String> children(String parent) throws Exception {
 		try {
-			return this.client.getChildren().forPath(parent);
+			return new BoundedReads(this.client, Duration.ofSeconds(TIMEOUT_SECONDS)).children(parent);
 		}
 		catch (KeeperException.NoNodeException | KeeperException.NoAuthException ex) {
 			return List.of();

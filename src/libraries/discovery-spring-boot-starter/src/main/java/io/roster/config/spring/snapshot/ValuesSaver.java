@@ -53,7 +53,7 @@ public final class ValuesSaver implements AutoCloseable {
 			return;
 		}
 		try {
-			this.file.write(new ValuesFile.Content(values, this.clock.instant()));
+			this.file.write(values, this.clock.instant());
 			this.written = values;
 			if (this.failing) {
 				log.info("The snapshot {} is written again", this.file.path());

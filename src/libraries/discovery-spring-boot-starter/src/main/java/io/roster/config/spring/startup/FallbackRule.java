@@ -2,6 +2,7 @@ package io.roster.config.spring.startup;
 
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -13,10 +14,8 @@ import io.roster.config.spring.report.UsageReport;
 import io.roster.config.spring.trial.ConfigState;
 import io.roster.config.spring.trial.ConfigState.CheckResult;
 import io.roster.config.spring.trial.ConfigState.Refusal;
-import io.roster.config.spring.trial.Reasons;
 import io.roster.config.spring.values.Placeholders;
 import io.roster.config.spring.values.PropertyChange;
-import io.roster.config.spring.values.PropertyReader;
 import io.roster.config.spring.values.StoredValues.StoredValue;
 import io.roster.config.spring.values.ValueAddress;
 import io.roster.discovery.lane.Lanes;
@@ -24,29 +23,25 @@ import io.roster.discovery.report.ReportOnConfig;
 import io.roster.discovery.report.ReportOnConfig.Kind;
 
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 
 /**
  * Decides whether an instance may leave out values that were stored before its start. A
- * bad value may always be left out. The other values of its transaction may be good, and
- * so may a value with a placeholder. Their predecessors may name a retired database, so
- * the running instances must have refused the transaction, too. While no instance runs, a
- * typo in a value that was good before is sufficient, unless the fallback is
- * {@code confirmed}.
+ * single bad value may be left out. The other values of its transaction may be good, and
+ * their predecessors may name a retired database. So a transaction with several values is
+ * left out only if instances are running, and all of them have refused it.
  * <p>
- * A typo is a value that violates its type or a standard constraint. An exception from
- * the application's own code is not a typo. Nor is a value that is encrypted or has a
- * placeholder, even with a default, because its result depends on the instance.
+ * A single value with a placeholder may be good, too. If a running instance uses it, the
+ * start fails, because the starting instance probably lacks a variable. Unless the value
+ * replaces a stored value, a running instance must also have refused it.
  * <p>
- * The running instances confirm a refusal if at least one refuses the transaction, and
- * all others report the bad value as unread or overridden. Only the instances of the same
- * application and lane count or, if the lane is empty, the instances without a lane. A
- * parent context counts as a running instance while its child starts.
- * <p>
- * A single value with a placeholder that replaces a stored value needs no confirmation.
- * But if a running instance uses that value, the start fails: the value works there, so
- * the starting instance probably lacks a variable.
+ * Only the instances of the same application and lane count or, if the lane is empty, the
+ * instances without a lane. A parent context counts as a running instance while its child
+ * starts.
  */
 public final class FallbackRule {
+
+	private static final String PROPERTY = "roster.config.fallback";
 
 	private static final int MAX_NAMED_VALUES = 5;
 
@@ -56,7 +51,7 @@ public final class FallbackRule {
 
 	private final long startRevision;
 
-	private final Fallback fallback;
+	private final boolean allowsAll;
 
 	public FallbackRule(ConfigState config, PeerReports peers) {
 		this.config = config;
@@ -68,19 +63,35 @@ public final class FallbackRule {
 			.stream()
 			.mapToLong(StoredValue::zxid)
 			.reduce(config.stored().revision(), Math::max);
-		this.fallback = Binder.get(config.environment())
-			.bind("roster.config.fallback", Fallback.class)
-			.orElse(Fallback.SAFE);
+		this.allowsAll = isAlways(Binder.get(config.environment()).bind(PROPERTY, String.class).orElse(""));
+	}
+
+	private static boolean isAlways(String fallback) {
+		return switch (fallback.strip().toLowerCase(Locale.ROOT)) {
+			case "", "confirmed" -> false;
+			case "always" -> true;
+			default -> throw new InvalidConfigurationPropertyValueException(PROPERTY, fallback,
+					"It must be confirmed or always. Remove the property to get the default, confirmed.");
+		};
 	}
 
 	/**
 	 * Returns a message that explains why the result must not be used, or empty if it may
 	 * be used. Reads the reports only if the result newly leaves out good values.
-	 * @param readers the readers that accept the result
+	 * @param hasHistory whether ZooKeeper has answered the request for earlier versions
 	 */
-	Optional<String> findViolation(CheckResult result, List<PropertyReader> readers) {
-		if (this.fallback == Fallback.ALWAYS) {
+	Optional<String> findViolation(CheckResult result, boolean hasHistory) {
+		if (this.allowsAll) {
 			return Optional.empty();
+		}
+		if (!hasHistory) {
+			return result.refusals()
+				.values()
+				.stream()
+				.filter(this::isNew)
+				.findFirst()
+				.map((cause) -> describe(result, cause,
+						"ZooKeeper does not answer, so the last good values are unknown"));
 		}
 		Map<Long, List<Refusal>> byTransaction = result.refusals()
 			.values()
@@ -96,7 +107,7 @@ public final class FallbackRule {
 			List<ReportOnConfig> current = reports.stream().filter((report) -> hasRead(report, step)).toList();
 			boolean isConfirmed = replacesOneValue(step)
 					|| current.stream().anyMatch((report) -> refuses(report, step));
-			boolean needsAll = this.fallback == Fallback.CONFIRMED && step.stream().anyMatch(Refusal::mayBeGood);
+			boolean needsAll = step.stream().anyMatch(Refusal::mayBeGood);
 			for (ReportOnConfig report : current) {
 				boolean hasVeto = needsAll || !isConfirmed || mayUseBadValue(report, step);
 				if (hasVeto && !refuses(report, step)) {
@@ -104,7 +115,7 @@ public final class FallbackRule {
 						.of(describe(result, step.get(0), "the instance " + report.instance() + " has accepted them"));
 				}
 			}
-			if (!isConfirmed && (needsAll || !hasTypo(step, result, readers))) {
+			if (!isConfirmed) {
 				return Optional.of(describe(result, step.get(0), "no running instance reports the same refusal"));
 			}
 		}
@@ -114,27 +125,6 @@ public final class FallbackRule {
 	private static boolean replacesOneValue(List<Refusal> step) {
 		Refusal cause = step.get(0);
 		return step.size() == 1 && !cause.mayBeGood() && cause.change().before() != null;
-	}
-
-	private boolean hasTypo(List<Refusal> step, CheckResult result, List<PropertyReader> readers) {
-		return step.stream().anyMatch((refusal) -> isTypo(refusal.change(), result, readers));
-	}
-
-	/**
-	 * Tries the change alone, because the failure of a whole step may name no property.
-	 */
-	private boolean isTypo(PropertyChange change, CheckResult result, List<PropertyReader> readers) {
-		if (change.before() == null || change.after() == null || dependsOnInstance(change)) {
-			return false;
-		}
-		return readers.stream()
-			.filter((reader) -> reader.reads(change.names()))
-			.anyMatch((reader) -> Reasons
-				.isMalformed(this.config.values().runTrial(result.values(), List.of(change), reader)));
-	}
-
-	private static boolean dependsOnInstance(PropertyChange change) {
-		return hasPlaceholder(change) || String.valueOf(change.after()).startsWith(ConfigState.CIPHER);
 	}
 
 	private static boolean hasPlaceholder(PropertyChange change) {
@@ -167,9 +157,12 @@ public final class FallbackRule {
 
 	private boolean needsConfirmation(Refusal refusal) {
 		PropertyChange change = refusal.change();
-		boolean isNew = !this.config.refusals().containsKey(change.key());
 		boolean mayBeGood = refusal.mayBeGood() || hasPlaceholder(change);
-		return mayBeGood && isNew && change.zxid() <= this.startRevision;
+		return mayBeGood && isNew(refusal) && change.zxid() <= this.startRevision;
+	}
+
+	private boolean isNew(Refusal refusal) {
+		return !this.config.refusals().containsKey(refusal.change().key());
 	}
 
 	private static boolean hasRead(ReportOnConfig report, List<Refusal> step) {
@@ -194,7 +187,7 @@ public final class FallbackRule {
 			.anyMatch((refused) -> keys.contains(new ValueAddress(refused.context(), refused.property())));
 	}
 
-	private static String describe(CheckResult result, Refusal cause, String peerState) {
+	private static String describe(CheckResult result, Refusal cause, String obstacle) {
 		List<String> suspects = result.refusals()
 			.values()
 			.stream()
@@ -206,14 +199,8 @@ public final class FallbackRule {
 			names += " and " + (suspects.size() - MAX_NAMED_VALUES) + " more";
 		}
 		return "The application refuses " + names + ": " + cause.reason().logged()
-				+ ". It would have to leave out stored values that may be good, but " + peerState
+				+ ". It would have to leave out stored values that may be good, but " + obstacle
 				+ ". Correct the value, or give this instance what the value needs, such as an environment variable.";
-	}
-
-	enum Fallback {
-
-		CONFIRMED, SAFE, ALWAYS
-
 	}
 
 }

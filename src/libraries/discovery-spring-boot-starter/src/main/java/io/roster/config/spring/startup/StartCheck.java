@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -28,7 +29,10 @@ import io.roster.config.spring.values.ValueAddress;
 import io.roster.config.spring.values.ValueHistory;
 import io.roster.config.spring.values.ValueHistory.Version;
 import org.apache.curator.utils.ZKPaths;
+import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
@@ -40,6 +44,8 @@ import org.slf4j.event.Level;
  * {@link FallbackRule}.
  */
 public final class StartCheck {
+
+	private static final Logger log = LoggerFactory.getLogger(StartCheck.class);
 
 	/**
 	 * The maximum number of transactions that are replayed individually, because each
@@ -61,15 +67,19 @@ public final class StartCheck {
 	private volatile @Nullable String startFailure;
 
 	/**
-	 * Creates a check, and immediately asks ZooKeeper which values have a history, as
-	 * described for {@link #listHistory()}.
+	 * Creates a check, and immediately asks ZooKeeper which values have a history.
 	 * @param rule the rule for falling back, or {@code null} if any fallback is allowed
 	 */
 	public StartCheck(ConfigState config, ValueHistory history, @Nullable FallbackRule rule) {
 		this.config = config;
 		this.history = history;
 		this.rule = rule;
-		listHistory();
+		try {
+			listHistory();
+		}
+		catch (KeeperException ex) {
+			log.debug("The history was not listed. A reader that fails will ask again", ex);
+		}
 	}
 
 	/**
@@ -87,7 +97,11 @@ public final class StartCheck {
 		}
 	}
 
-	private void listHistory() {
+	/** A start that has waited for ZooKeeper in vain does not wait again. */
+	private void listHistory() throws KeeperException {
+		if (!this.config.stored().isFromZooKeeper()) {
+			throw new KeeperException.ConnectionLossException();
+		}
 		String root = ImportedValues
 			.toContextPath(this.config.environment().getProperty("spring.cloud.zookeeper.config.root", "config"));
 		for (String context : this.config.values().contexts()) {
@@ -136,10 +150,11 @@ public final class StartCheck {
 				readers.add(earlierReader);
 			}
 		}
-		CheckResult result = replay(readers);
+		Map<ValueAddress, List<Version>> recorded = readHistory();
+		CheckResult result = replay(readers, Objects.requireNonNullElse(recorded, Map.of()));
 		String violation = null;
 		if (result != null && this.rule != null) {
-			violation = this.rule.findViolation(result, readers).orElse(null);
+			violation = this.rule.findViolation(result, recorded != null).orElse(null);
 		}
 		if (violation != null && !this.started) {
 			this.startFailure = violation;
@@ -163,16 +178,28 @@ public final class StartCheck {
 			.anyMatch((key) -> !used.containsKey(key) && reader.reads().test(key.name()));
 	}
 
+	/** Returns {@code null} if ZooKeeper does not answer. */
+	private @Nullable Map<ValueAddress, List<Version>> readHistory() {
+		try {
+			listHistory();
+			return this.history.read();
+		}
+		catch (KeeperException ex) {
+			log.debug("The history was not read", ex);
+			return null;
+		}
+	}
+
 	/** Also fills {@code zxids} with the transactions to replay. */
-	private Map<ValueAddress, NavigableMap<Long, Version>> readVersions(Set<Long> zxids) {
-		listHistory();
+	private Map<ValueAddress, NavigableMap<Long, Version>> collectVersions(Map<ValueAddress, List<Version>> recorded,
+			Set<Long> zxids) {
 		Map<ValueAddress, NavigableMap<Long, Version>> versions = new HashMap<>();
 		StoredValues stored = this.config.stored();
 		Set<ValueAddress> keys = new LinkedHashSet<>(stored.values().keySet());
 		keys.addAll(this.history.keys());
 		keys.addAll(this.config.values().used().keySet());
 		for (ValueAddress key : keys) {
-			versions.computeIfAbsent(key, (absent) -> this.history.read(key, stored));
+			versions.put(key, ValueHistory.versionsOf(key, recorded.getOrDefault(key, List.of()), stored));
 		}
 		versions.forEach((key, versionsByZxid) -> {
 			String used = this.config.values().used().get(key);
@@ -201,9 +228,9 @@ public final class StartCheck {
 	 * Expects the new reader first, followed by the readers that have already passed.
 	 * Returns {@code null} if no values satisfy all readers.
 	 */
-	private @Nullable CheckResult replay(List<PropertyReader> readers) {
+	private @Nullable CheckResult replay(List<PropertyReader> readers, Map<ValueAddress, List<Version>> recorded) {
 		NavigableSet<Long> zxids = new TreeSet<>(Set.of(Long.MAX_VALUE));
-		Map<ValueAddress, NavigableMap<Long, Version>> versions = readVersions(zxids);
+		Map<ValueAddress, NavigableMap<Long, Version>> versions = collectVersions(recorded, zxids);
 		Deque<Long> toReplay = new ArrayDeque<>();
 		CheckResult accepted = null;
 		Iterator<Long> newestFirst = zxids.descendingIterator();

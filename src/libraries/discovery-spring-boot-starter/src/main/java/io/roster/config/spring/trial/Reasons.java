@@ -79,27 +79,6 @@ public final class Reasons {
 	}
 
 	/**
-	 * Returns whether a trial has failed because a value does not fit its type or a
-	 * standard constraint. Any other failure may have a cause outside the value.
-	 * @param failure the exception of the trial, or {@code null} if the trial has
-	 * succeeded
-	 */
-	public static boolean isMalformed(@Nullable Throwable failure) {
-		for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-			if (cause instanceof ConversionFailedException || cause instanceof TypeMismatchException) {
-				return true;
-			}
-			if (cause instanceof BindValidationException invalid) {
-				return invalid.getValidationErrors()
-					.getAllErrors()
-					.stream()
-					.anyMatch((error) -> CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches());
-			}
-		}
-		return false;
-	}
-
-	/**
 	 * The root cause's message may expose a secret, so only the log gets it, and only if
 	 * no suspected value is encrypted or has a placeholder.
 	 */

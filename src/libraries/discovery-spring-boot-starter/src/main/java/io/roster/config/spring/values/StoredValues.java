@@ -21,7 +21,8 @@ import io.roster.config.spring.values.ValueHistory.Version;
  * @param values the values, by key
  * @param lost the keys of the values that are retained from an earlier data tree
  * @param treeMarkers markers that identify the data tree: the session, and the creation
- * of the contexts and of their top-level znodes. No marker survives a loss of all data
+ * of the contexts, of their top-level znodes and of Roster's own. No marker survives a
+ * loss of all data
  * @param revision the id of the last transaction that changed a value
  */
 public record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddress> lost, Set<String> treeMarkers,
@@ -40,6 +41,15 @@ public record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddre
 	/** Returns the tree markers that also have a meaning for another process. */
 	public List<String> lastingTreeMarkers() {
 		return this.treeMarkers.stream().filter((marker) -> !marker.startsWith(SESSION_MARKER)).toList();
+	}
+
+	/** Returns a snapshot that has only the values of the given contexts. */
+	public StoredValues limitedTo(Set<String> contexts) {
+		Map<ValueAddress, StoredValue> kept = new HashMap<>(this.values);
+		kept.keySet().removeIf((key) -> !contexts.contains(key.context()));
+		Set<ValueAddress> keptLost = new HashSet<>(this.lost);
+		keptLost.retainAll(kept.keySet());
+		return new StoredValues(kept, keptLost, this.treeMarkers, this.revision);
 	}
 
 	/**

@@ -1,39 +1,43 @@
 package io.roster.config.spring.values;
 
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.roster.config.ConfigZnodes;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.utils.ThreadUtils;
+import org.apache.curator.framework.api.CuratorEvent;
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.slf4j.event.Level;
 
 /**
  * Reads the earlier versions of values, which registry-server records in ZooKeeper. A
- * value written by another program has no history.
+ * value written by another program has no history. A record that is damaged, or that the
+ * client may not read, counts as missing.
  */
 public final class ValueHistory {
 
 	private static final Logger log = LoggerFactory.getLogger(ValueHistory.class);
 
+	private static final Duration READ_TIMEOUT = Duration.ofSeconds(30);
+
 	private static final ObjectMapper JSON = new ObjectMapper();
 
-	private final CuratorFramework client;
+	private final BoundedReads reads;
 
 	/**
 	 * The path of the parent znode of each value's history records.
@@ -46,15 +50,15 @@ public final class ValueHistory {
 	private final Map<String, Version> records = new ConcurrentHashMap<>();
 
 	public ValueHistory(CuratorFramework client) {
-		this.client = client;
+		this.reads = new BoundedReads(client, READ_TIMEOUT);
 	}
 
 	/**
 	 * Finds the values of a context that have a history, with a single read, and adds
-	 * them to {@link #keys()}. Adds nothing if the client is disconnected or the read
-	 * fails.
+	 * them to {@link #keys()}.
+	 * @throws KeeperException if ZooKeeper does not answer
 	 */
-	public void discoverKeys(String context) {
+	public void discoverKeys(String context) throws KeeperException {
 		String folder = ZKPaths.makePath(ConfigZnodes.HISTORY, ZKPaths.getNodeFromPath(context));
 		children(folder).forEach((name) -> this.folders.put(ValueAddress.of(context, name), folder + "/" + name));
 	}
@@ -67,16 +71,30 @@ public final class ValueHistory {
 	}
 
 	/**
-	 * Reads the versions of a value up to and including its state in the given snapshot,
-	 * keyed by transaction id. Blocks while reading.
+	 * Reads the recorded versions of all {@link #keys()}, newest first. Blocks while
+	 * reading.
+	 * @throws KeeperException if ZooKeeper does not answer
+	 */
+	public Map<ValueAddress, List<Version>> read() throws KeeperException {
+		Map<ValueAddress, List<Version>> recorded = new HashMap<>();
+		for (Map.Entry<ValueAddress, String> folder : this.folders.entrySet()) {
+			recorded.put(folder.getKey(), readNewestFirst(folder.getValue()));
+		}
+		return recorded;
+	}
+
+	/**
+	 * Returns the versions of a value up to and including its state in the given
+	 * snapshot, keyed by transaction id.
 	 * <p>
 	 * A value that the snapshot lacks ends with a deletion, whose id is
 	 * {@code Long.MAX_VALUE} if it was not recorded. Keys are lowered where necessary to
 	 * preserve the order of the records after a restore.
+	 * @param recorded the recorded versions of the value, newest first
 	 */
-	public NavigableMap<Long, Version> read(ValueAddress key, StoredValues stored) {
+	public static NavigableMap<Long, Version> versionsOf(ValueAddress key, List<Version> recorded,
+			StoredValues stored) {
 		NavigableMap<Long, Version> versions = new TreeMap<>();
-		List<Version> recorded = readRecordsNewestFirst(key);
 		StoredValues.StoredValue value = stored.values().get(key);
 		Version current;
 		if (value != null) {
@@ -97,45 +115,54 @@ public final class ValueHistory {
 		return versions;
 	}
 
-	private List<Version> readRecordsNewestFirst(ValueAddress key) {
-		String folder = this.folders.get(key);
-		if (folder == null) {
+	private List<Version> readNewestFirst(String folder) throws KeeperException {
+		List<Version> versions = new ArrayList<>();
+		for (String name : children(folder).stream().sorted(Comparator.reverseOrder()).toList()) {
+			String path = folder + "/" + name;
+			Version version = this.records.containsKey(path) ? this.records.get(path) : readRecord(path);
+			if (version != null) {
+				this.records.put(path, version);
+				versions.add(version);
+			}
+		}
+		return versions;
+	}
+
+	private List<String> children(String path) throws KeeperException {
+		if (!this.reads.client().getZookeeperClient().isConnected()) {
+			throw new KeeperException.ConnectionLossException();
+		}
+		try {
+			return this.reads.children(path);
+		}
+		catch (KeeperException.NoNodeException ex) {
 			return List.of();
 		}
-		return children(folder).stream()
-			.sorted(Comparator.reverseOrder())
-			.map((name) -> this.records.computeIfAbsent(folder + "/" + name, this::readRecord))
-			.filter(Objects::nonNull)
-			.toList();
-	}
-
-	private List<String> children(String path) {
-		return Objects.requireNonNullElse(callOrNull(() -> this.client.getChildren().forPath(path)), List.of());
-	}
-
-	private @Nullable Version readRecord(String path) {
-		return callOrNull(() -> {
-			Stat stat = new Stat();
-			JsonNode json = JSON.readTree(this.client.getData().storingStatIn(stat).forPath(path));
-			return new Version(json.path("value").textValue(), json.path("version").asLong(stat.getCzxid()));
-		});
-	}
-
-	private <T> @Nullable T callOrNull(Callable<T> request) {
-		try {
-			if (!this.client.getZookeeperClient().isConnected()) {
-				return null;
-			}
-			return request.call();
+		catch (KeeperException.NoAuthException ex) {
+			warnOfUnreadable(path, ex);
+			return List.of();
 		}
-		catch (Exception ex) {
-			ThreadUtils.checkInterrupted(ex);
-			Level level = (ex instanceof KeeperException.NoNodeException) ? Level.DEBUG : Level.WARN;
-			log.atLevel(level)
-				.log("Failed to read the history, so refused values cannot fall back to earlier versions: {}",
-						ex.toString());
+	}
+
+	private @Nullable Version readRecord(String path) throws KeeperException {
+		try {
+			CuratorEvent answer = this.reads.data(path);
+			JsonNode json = JSON.readTree(Objects.requireNonNullElse(answer.getData(), new byte[0]));
+			return new Version(json.path("value").textValue(),
+					json.path("version").asLong(answer.getStat().getCzxid()));
+		}
+		catch (KeeperException.NoNodeException ex) {
 			return null;
 		}
+		catch (KeeperException.NoAuthException | IOException ex) {
+			warnOfUnreadable(path, ex);
+			return null;
+		}
+	}
+
+	private static void warnOfUnreadable(String path, Exception cause) {
+		log.warn("Failed to read the history in {}, so refused values cannot fall back to these versions: {}", path,
+				cause.toString());
 	}
 
 	/**

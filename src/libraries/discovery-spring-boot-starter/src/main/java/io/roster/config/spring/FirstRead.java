@@ -1,0 +1,149 @@
+package io.roster.config.spring;
+
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+
+import io.roster.config.spring.snapshot.ValuesFile;
+import io.roster.config.spring.trial.ConfigState;
+import io.roster.config.spring.values.StoredValues;
+import io.roster.config.spring.values.ValueAddress;
+import io.roster.coordination.ConnectionProblem;
+import org.apache.commons.logging.Log;
+import org.jspecify.annotations.Nullable;
+
+import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
+import org.springframework.cloud.zookeeper.ZookeeperProperties;
+
+/**
+ * Finds the stored values with which an application starts.
+ * <p>
+ * If ZooKeeper does not answer, the start waits once, for the connection timeout. Then
+ * the application starts with its {@link ValuesFile}. Without that file, only a test, or
+ * an application whose imports are all optional, starts. A test does not wait if the
+ * connection is refused.
+ * <p>
+ * If ZooKeeper has lost its data, the file has the values of the imports that are empty.
+ *
+ * @param requiredContexts the znodes of the imports without {@code optional:}
+ * @param log a log that keeps its messages until the logging system has started
+ */
+record FirstRead(ConfigState config, ConfigMirrors mirrors, Set<String> requiredContexts,
+		ZookeeperProperties properties, @Nullable ValuesFile file, Log log) {
+
+	/**
+	 * Blocks while reading.
+	 * @throws RuntimeException if the application must not start
+	 */
+	StoredValues read() {
+		boolean inTest = new TestEnvironment(this.config.environment()).isTest();
+		String address = this.mirrors.coordination().client().getZookeeperClient().getCurrentConnectionString();
+		if (inTest && ConnectString.isRefused(address)) {
+			// Most tests are meant to run without stored values.
+			this.log.warn(notRead(findConnectionProblem()));
+			return StoredValues.NONE;
+		}
+		if (!awaitConnection()) {
+			return readWithoutZooKeeper(findConnectionProblem(), inTest);
+		}
+		List<Map.Entry<String, String>> denials = new ArrayList<>();
+		StoredValues read;
+		try {
+			read = this.mirrors.readFirst(readSavedValues(),
+					(context, reason) -> denials.add(Map.entry(context, reason)));
+		}
+		catch (IllegalStateException ex) {
+			return readWithoutZooKeeper("The ZooKeeper ensemble at %s has stopped answering (%s)"
+				.formatted(this.properties.getConnectString(), ex.getCause()), inTest);
+		}
+		denials.forEach((denial) -> onDenied(denial.getKey(), denial.getValue()));
+		logLostValues(read);
+		return read;
+	}
+
+	private boolean awaitConnection() {
+		try {
+			return this.mirrors.coordination().awaitConnected(this.properties.getConnectionTimeout());
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			return false;
+		}
+	}
+
+	private String findConnectionProblem() {
+		String address = this.properties.getConnectString();
+		return Objects.requireNonNullElse(ConnectionProblem.find(address, this.mirrors.coordination().tls()),
+				"No ZooKeeper ensemble answers at " + address);
+	}
+
+	private static String notRead(String problem) {
+		return "The configuration in ZooKeeper was not read. " + problem + " (" + ConnectString.PROPERTY + ")";
+	}
+
+	private StoredValues readSavedValues() {
+		try {
+			return (this.file != null) ? this.file.read().values() : StoredValues.NONE;
+		}
+		catch (IOException ex) {
+			this.log.debug("The snapshot is not used: " + ex.getMessage());
+			return StoredValues.NONE;
+		}
+	}
+
+	private void onDenied(String context, String reason) {
+		String message = "The configuration in znode " + context + " was not read. " + reason;
+		if (this.requiredContexts.contains(context)) {
+			throw new IllegalStateException(message);
+		}
+		this.log.error(message);
+		this.config.markIncomplete(context);
+	}
+
+	private void logLostValues(StoredValues read) {
+		if (this.file != null && !read.lost().isEmpty()) {
+			List<String> contexts = read.lost().stream().map(ValueAddress::context).distinct().sorted().toList();
+			this.log.warn(("ZooKeeper has lost its data, so the application starts with the values of %s in %s. "
+					+ "Restore the values. To give them up, stop the application, and delete the file")
+				.formatted(contexts, this.file.path()));
+		}
+	}
+
+	private StoredValues readWithoutZooKeeper(String problem, boolean inTest) {
+		this.log.error(notRead(problem));
+		String remedy = "Set roster.config.snapshot-file for a start with the last values.";
+		if (this.file != null) {
+			try {
+				return readWholeSnapshot(this.file);
+			}
+			catch (IOException ex) {
+				// A failed start prints only its exception, and not this log.
+				remedy = "The snapshot %s is not used: %s.".formatted(this.file.path(), ex.getMessage());
+				this.log.warn(remedy);
+			}
+		}
+		if (inTest || this.requiredContexts.isEmpty()) {
+			return StoredValues.NONE;
+		}
+		throw new InvalidConfigurationPropertyValueException(ConnectString.PROPERTY, this.properties.getConnectString(),
+				problem + ", and spring.config.import=zookeeper: needs its values. "
+						+ "Correct the address, or start the application when ZooKeeper is back. " + remedy);
+	}
+
+	private StoredValues readWholeSnapshot(ValuesFile snapshot) throws IOException {
+		ValuesFile.Content content = snapshot.read();
+		if (!content.missingContexts().isEmpty()) {
+			throw new IOException("it lacks the imports " + content.missingContexts());
+		}
+		long minutes = Math.max(0, Duration.between(content.savedAt(), Instant.now()).toMinutes());
+		this.log.warn("The application starts with the values in %s, which were saved %d h %d min ago"
+			.formatted(snapshot.path(), minutes / 60, minutes % 60));
+		return content.values();
+	}
+
+}
