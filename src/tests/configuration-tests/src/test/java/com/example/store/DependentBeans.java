@@ -206,6 +206,55 @@ public class DependentBeans {
 
 	}
 
+	@Component
+	@ConfigurationProperties("dependent.passed")
+	public static class PassedSettings extends Text {
+
+	}
+
+	@Configuration
+	@RefreshScope
+	public static class PassesProperties {
+
+		private final PassedSettings settings;
+
+		PassesProperties(PassedSettings settings) {
+			this.settings = settings;
+		}
+
+		@Bean
+		Supplier<String> callerOfPassed() {
+			return this.settings::getText;
+		}
+
+	}
+
+	@Component
+	@ConfigurationProperties("dependent.shared")
+	public static class SharedSettings extends Text {
+
+	}
+
+	/** Keeps the reference, but uses its copy. */
+	@Component("copyInConstructor")
+	public static class CopyInConstructor implements Supplier<String> {
+
+		final SharedSettings settings;
+
+		private final String text;
+
+		CopyInConstructor(SharedSettings settings) {
+			this.settings = settings;
+			this.text = settings.getText();
+		}
+
+		@Override
+		public String get() {
+			return this.text;
+		}
+
+	}
+
 	/** {@code logback-spring.xml} reads this property, too. */
 	@Component
 	@ConfigurationProperties("log.shared")

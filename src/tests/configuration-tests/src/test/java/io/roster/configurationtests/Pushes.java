@@ -79,6 +79,8 @@ final class Pushes {
 				Push.live("dependent.refreshed.task.text", "new", (app) -> app.suppliedBy("callerInTask")),
 				Push.live("dependent.field.called.text", "new", (app) -> app.suppliedBy("callerOfField")),
 				Push.any("dependent.chain.text", "new", (app) -> app.suppliedBy("endOfChain")),
+				Push.live("dependent.passed.text", "new", (app) -> app.suppliedBy("callerOfPassed")),
+				Push.any("dependent.shared.text", "new", (app) -> app.suppliedBy("copyInConstructor")),
 				Push.live("dependent.controller", "new", (app) -> app.get("/text")));
 	}
 

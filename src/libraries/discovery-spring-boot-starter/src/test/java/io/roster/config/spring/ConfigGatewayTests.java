@@ -225,6 +225,33 @@ class ConfigGatewayTests {
 	}
 
 	@Test
+	void aLimiterWithoutArgumentsKeepsItsLimitUntilARestart() throws Exception {
+		String filter = ROUTES + "[0].filters[0].name";
+		String rate = ROUTES + "[0].filters[0].args.limit.rate";
+		String otherFilter = filter.replace("routes[0]", "routes[1]");
+		String otherRate = rate.replace("routes[0]", "routes[1]");
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "old-limits");
+		operator.write(route(ROUTES + "[0]", "a", "Path=/a"));
+		operator.write(route(ROUTES + "[1]", "b", "Path=/b"));
+		operator.write(filter + "=RequestRateLimiter", rate + "=10", otherFilter + "=RequestRateLimiter",
+				otherRate + "=20");
+		try (ConfigurableApplicationContext gateway = run(operator, "webflux")) {
+			operator.push(rate, otherFilter, otherRate, ROUTES + "[0].predicates[0]=Path=/new");
+			assertThat(gateway.getBean(Limiter.class).getConfig().get("a")).hasFieldOrPropertyWithValue("rate", 10);
+			assertThat(operator.shown(rate)).startsWith("restart: the gateway keeps the old limit");
+			assertThat(operator.report().path("notes")).hasSize(1);
+
+			operator.push(rate + "=15");
+			assertThat(operator.report().path("notes")).isEmpty();
+
+			operator.push(otherFilter + "=RequestRateLimiter");
+			assertThat(operator.shown(otherFilter)).startsWith("restart");
+			operator.push(otherFilter);
+			assertThat(operator.report().path("notes")).isEmpty();
+		}
+	}
+
+	@Test
 	void aFailedRefreshEndsInUseUntilTheRoutesAreBuilt() throws Exception {
 		String filter = ROUTES + "[0].filters[0]";
 		String path = ROUTES + "[0].predicates[0]";

@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 
 import io.roster.ensemble.LocalEnsemble;
@@ -27,7 +28,9 @@ import org.springframework.boot.context.properties.EnableConfigurationProperties
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -51,7 +54,7 @@ class ConfigUncertainUseTests {
 		client.start();
 		operator = new ConfigOperator(ensemble, client, "uncertain");
 		operator.write("growing.hosts=a", "derived.number=1", "decoded.text=YSBi", "v.maxSize=1", "v.max-size=3",
-				"v.min-size=3", "v.oneSize=4", "plain.hidden[0]=a", "plain.hidden[1]=b");
+				"v.min-size=3", "v.oneSize=4", "plain.hidden[0]=a", "plain.hidden[1]=b", "late.number=1");
 		context = operator.run(Beans.class, "v.minSize=2", "--plain.hidden[0]=own");
 	}
 
@@ -74,6 +77,26 @@ class ConfigUncertainUseTests {
 		assertThat(operator.shown("derived.number")).startsWith("unknown");
 		operator.push("derived.number=1");
 		assertThat(operator.shown("derived.number")).isEqualTo("in use");
+	}
+
+	@Test
+	void aValueIsUnknownWhileASingletonHasAnotherCopy() throws Exception {
+		operator.push("ride.number=8", "ride.label=new");
+		assertThat(context.getBean("invoices", ConfigBeans.Client.class).number()).isEqualTo(7);
+		assertThat(operator.shown("ride.number")).startsWith("unknown: bean 'invoices' has read it at the start");
+		assertThat(operator.shown("ride.label")).isEqualTo("in use");
+		operator.push("ride.number");
+		assertThat(operator.shown("ride.number")).isEqualTo("in use");
+	}
+
+	@Test
+	void aLazySingletonHasTheValueOfItsFirstUse() throws Exception {
+		operator.push("late.number=8");
+		assertThat(context.getBean("receipts", ConfigBeans.Client.class).number()).isEqualTo(8);
+		operator.push("late.label=new");
+		assertThat(operator.shown("late.number")).isEqualTo("in use");
+		operator.push("late.number=1");
+		assertThat(operator.shown("late.number")).startsWith("unknown: bean 'receipts'");
 	}
 
 	@Test
@@ -127,6 +150,34 @@ class ConfigUncertainUseTests {
 
 		@Value("${v.maxSize} ${v.minSize} ${v.oneSize}")
 		String sizes;
+
+		@Bean
+		@ConfigurationProperties("ride")
+		ConfigBeans.Plain ride() {
+			return new ConfigBeans.Plain();
+		}
+
+		@Bean
+		IntSupplier view(ConfigBeans.Plain ride) {
+			return ride::getNumber;
+		}
+
+		@Bean
+		ConfigBeans.Client invoices(ConfigBeans.Plain ride) {
+			return new ConfigBeans.Client(ride.getNumber());
+		}
+
+		@Bean
+		@ConfigurationProperties("late")
+		ConfigBeans.Plain late() {
+			return new ConfigBeans.Plain();
+		}
+
+		@Bean
+		@Lazy
+		ConfigBeans.Client receipts(ConfigBeans.Plain late) {
+			return new ConfigBeans.Client(late.getNumber());
+		}
 
 	}
 

@@ -4,6 +4,7 @@ import java.beans.PropertyDescriptor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -29,9 +30,7 @@ import org.springframework.beans.factory.config.InstantiationAwareBeanPostProces
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
-import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.util.ClassUtils;
 
 /**
@@ -54,6 +53,11 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private final Consumer<List<PropertyReader>> onNewReaders;
 
 	private final Map<String, InspectedBean> inspectedBeans = new ConcurrentHashMap<>();
+
+	/** The most specific known class of each inspected bean. */
+	private final Map<String, Class<?>> types = new ConcurrentHashMap<>();
+
+	private final OldCopies oldCopies;
 
 	private final PropertyLookups lookups = new PropertyLookups();
 
@@ -78,6 +82,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		this.rebindable = rebindable;
 		this.onNewReaders = onNewReaders;
 		this.gateway = new GatewayRefreshes(beans);
+		this.oldCopies = new OldCopies(beans, this::isApplicationClass, this.types);
 	}
 
 	public GatewayRefreshes gateway() {
@@ -179,6 +184,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		injections.referencedNames().forEach(this.config.requestedNames()::add);
 		List<PropertyReader> readers = createReaders(name, type, definition, injections);
 		boolean needsRescheduling = isRefreshScoped(definition) && injections.hasSchedules();
+		this.types.put(name, type);
 		this.inspectedBeans.put(name, new InspectedBean(type, readers, needsRescheduling, this.config.values().used()));
 		if (!readers.isEmpty()) {
 			this.onNewReaders.accept(readers);
@@ -198,7 +204,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		String description = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
 		PropertyReader.Kind kind = definition.isSingleton() ? PropertyReader.Kind.RESTART : PropertyReader.Kind.LIVE;
 		List<PropertyReader> readers = new ArrayList<>(injections.createReaders(description, kind).toList());
-		ConfigurationPropertyName prefix = findPrefix(type, definition);
+		ConfigurationPropertyName prefix = BoundFields.findPrefix(type, definition);
 		Predicate<ConfigurationPropertyName> isBound = boundPropertyFilter(name, prefix);
 		if (isRefreshScoped(definition)) {
 			Predicate<ConfigurationPropertyName> isRead = isBound;
@@ -211,7 +217,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		}
 		else if (prefix != null) {
 			if (this.rebindable.register(name, type, definition, prefix)) {
-				kind = isApplicationClass(type) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.LIBRARY;
+				kind = isApplicationClass(type.getName()) ? PropertyReader.Kind.LIVE : PropertyReader.Kind.LIBRARY;
 			}
 			else {
 				if (!isDefinedByApplication(type, definition)) {
@@ -236,35 +242,20 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return (property) -> prefix != null && prefix.isAncestorOf(property);
 	}
 
-	private static @Nullable ConfigurationPropertyName findPrefix(Class<?> type, RootBeanDefinition definition) {
-		Method factory = definition.getResolvedFactoryMethod();
-		ConfigurationProperties annotation = null;
-		if (factory != null) {
-			annotation = AnnotatedElementUtils.findMergedAnnotation(factory, ConfigurationProperties.class);
-		}
-		if (annotation == null) {
-			annotation = AnnotatedElementUtils.findMergedAnnotation(type, ConfigurationProperties.class);
-		}
-		if (annotation == null) {
-			return null;
-		}
-		return ConfigurationPropertyName.adapt(annotation.prefix(), '.');
-	}
-
 	private boolean isDefinedByApplication(Class<?> type, RootBeanDefinition definition) {
 		Method factory = definition.getResolvedFactoryMethod();
 		Class<?> definingClass = (factory != null) ? factory.getDeclaringClass() : type;
-		return isApplicationClass(definingClass);
+		return isApplicationClass(definingClass.getName());
 	}
 
 	private boolean isGatewayRouteProperty(ConfigurationPropertyName property) {
 		return GatewayRoutes.areBuiltFrom(property, this.beans);
 	}
 
-	private boolean isApplicationClass(Class<?> type) {
+	private boolean isApplicationClass(String name) {
 		return AutoConfigurationPackages.has(this.beans) && AutoConfigurationPackages.get(this.beans)
 			.stream()
-			.anyMatch((packageName) -> type.getName().startsWith(packageName + "."));
+			.anyMatch((packageName) -> name.startsWith(packageName + "."));
 	}
 
 	private static boolean isRefreshScoped(BeanDefinition definition) {
@@ -328,7 +319,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		this.inspectedBeans.forEach((name, bean) -> {
 			for (PropertyReader reader : bean.readers()) {
 				if (reader.reads(names)) {
-					verdicts.add(verdict(key, name, bean, reader));
+					verdicts.add(verdict(key, names, name, bean, reader));
 				}
 			}
 		});
@@ -344,8 +335,9 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		return verdicts.stream().min(Comparator.comparing(Verdict::kind));
 	}
 
-	private Verdict verdict(ValueAddress key, String name, InspectedBean bean, PropertyReader reader) {
-		boolean changed = !Objects.equals(this.config.values().used().get(key), bean.values().get(key));
+	private Verdict verdict(ValueAddress key, Set<ConfigurationPropertyName> names, String name, InspectedBean bean,
+			PropertyReader reader) {
+		boolean changed = hasChangedSince(bean, key);
 		if (this.rebindable.hasFailedToRebind(name, key)) {
 			return new Verdict(Kind.RESTART, reader.description() + " failed to take it" + Reasons.SEE_LOG);
 		}
@@ -358,17 +350,31 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		if (reader.kind() == PropertyReader.Kind.LIVE && this.rebindable.mayDifferFromNewBean(name)) {
 			return new Verdict(Kind.UNKNOWN, reader.description() + " may have other values than after a restart");
 		}
-		if (!changed || (this.rebindable.contains(name) && isGatewayRouteProperty(key.name()))) {
+		if (this.rebindable.contains(name) && isGatewayRouteProperty(key.name())) {
 			return Verdict.USED;
 		}
-		if (reader.kind() == PropertyReader.Kind.LIBRARY) {
+		if (changed && reader.kind() == PropertyReader.Kind.LIBRARY) {
 			return new Verdict(Kind.UNKNOWN,
 					"it may act at once or need a restart: " + reader.description() + " belongs to a library");
 		}
-		if (Dependents.canSeeChange(this.beans, name, bean.type())) {
+		if (reader.kind() == PropertyReader.Kind.RESTART || reader.kind() == PropertyReader.Kind.LIBRARY) {
 			return Verdict.USED;
 		}
-		return new Verdict(Kind.UNKNOWN, "other beans were built from " + reader.description() + " at the start");
+		return this.oldCopies.find(name, names, outdatedSingletons(key)).orElse(Verdict.USED);
+	}
+
+	private boolean hasChangedSince(InspectedBean bean, ValueAddress key) {
+		return !Objects.equals(this.config.values().used().get(key), bean.values().get(key));
+	}
+
+	private Set<String> outdatedSingletons(ValueAddress key) {
+		Set<String> names = new HashSet<>();
+		this.inspectedBeans.forEach((name, bean) -> {
+			if (hasChangedSince(bean, key) && this.beans.containsSingleton(name)) {
+				names.add(name);
+			}
+		});
+		return names;
 	}
 
 	/**

@@ -71,7 +71,7 @@ final class CopiedProperties {
 		Object old = read(bean, property);
 		Object newValue = read(copy, property);
 		boolean isLastElement = index + 1 == name.getNumberOfElements();
-		if (!isLastElement && old != null && newValue != null && isMutableBean(old)) {
+		if (!isLastElement && old != null && newValue != null && isMutableBean(old.getClass())) {
 			return transfer(old, newValue, name, index + 1, text);
 		}
 		if (isLastElement && isSetByBinding(bean, property, text.get()) && !(old instanceof Collection)) {
@@ -172,16 +172,16 @@ final class CopiedProperties {
 		});
 	}
 
-	private static boolean isMutableBean(Object value) {
-		Class<?> type = value.getClass();
-		boolean isContainer = value instanceof Map || value instanceof Collection || type.isArray();
+	static boolean isMutableBean(Class<?> type) {
+		boolean isContainer = Map.class.isAssignableFrom(type) || Collection.class.isAssignableFrom(type)
+				|| type.isArray();
 		if (isContainer || BeanUtils.isSimpleValueType(type)) {
 			return false;
 		}
 		return BindConstructorProvider.DEFAULT.getBindConstructor(type, true) == null;
 	}
 
-	private static @Nullable String findPropertyName(Class<?> type, String uniform) {
+	static @Nullable String findPropertyName(Class<?> type, String uniform) {
 		List<String> names = new ArrayList<>(
 				Stream.of(BeanUtils.getPropertyDescriptors(type)).map(PropertyDescriptor::getName).toList());
 		ReflectionUtils.doWithFields(type, (field) -> names.add(field.getName()),

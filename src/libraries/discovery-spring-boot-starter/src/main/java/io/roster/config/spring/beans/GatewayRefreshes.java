@@ -15,6 +15,8 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.roster.config.spring.beans.GatewayLimits.LimitedRoute;
+import io.roster.config.spring.beans.GatewayLimits.Limiter;
 import io.roster.config.spring.beans.GatewayWeights.WeightedRoute;
 import io.roster.config.spring.trial.Reasons;
 import io.roster.config.spring.values.PropertyChange;
@@ -28,10 +30,13 @@ import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.boot.context.properties.source.MapConfigurationPropertySource;
+import org.springframework.cloud.gateway.config.GatewayProperties;
 import org.springframework.cloud.gateway.event.PredicateArgsEvent;
 import org.springframework.cloud.gateway.event.RefreshRoutesResultEvent;
+import org.springframework.cloud.gateway.filter.FilterDefinition;
 import org.springframework.cloud.gateway.route.CachingRouteLocator;
 import org.springframework.cloud.gateway.route.Route;
+import org.springframework.cloud.gateway.route.RouteDefinition;
 import org.springframework.cloud.gateway.support.WeightConfig;
 import org.springframework.context.ApplicationEvent;
 
@@ -55,6 +60,8 @@ public final class GatewayRefreshes {
 	private final ListableBeanFactory beans;
 
 	private final GatewayWeights weights = new GatewayWeights();
+
+	private final GatewayLimits limits = new GatewayLimits();
 
 	/** The changes of the WebFlux gateway's routes since its last successful refresh. */
 	private final Map<ValueAddress, PropertyChange> pending = new LinkedHashMap<>();
@@ -166,9 +173,11 @@ public final class GatewayRefreshes {
 		List<PropertyChange> changes = new ArrayList<>(this.pending.values());
 		if (failure == null) {
 			this.weights.attributeLeftovers(changes);
+			this.limits.attributeLeftovers(changes);
 			this.pending.clear();
 		}
 		Map<ValueAddress, Verdict> verdicts = new HashMap<>(this.weights.verdicts());
+		verdicts.putAll(this.limits.verdicts());
 		if (failure != null) {
 			String reason = Reasons.of("the gateway keeps its old routes, and may not start again: ", changes, failure)
 				.reported();
@@ -222,6 +231,8 @@ public final class GatewayRefreshes {
 						.collectList()
 						.subscribe((routes) -> refreshes.weights.setCurrent(weightedRoutes(routes)));
 				}
+				refreshes.beans.getBeanProvider(GatewayProperties.class)
+					.ifUnique((properties) -> refreshes.limits.setCurrent(limiters(properties)));
 				refreshes.onResult(result.getThrowable());
 			}
 		}
@@ -234,6 +245,28 @@ public final class GatewayRefreshes {
 			new Binder(new MapConfigurationPropertySource(predicate.getArgs())).bind(WeightConfig.CONFIG_PREFIX,
 					Bindable.ofInstance(weight));
 			weights.record(new WeightedRoute(weight.getGroup(), weight.getRouteId()), weight.getWeight());
+		}
+
+		private static List<Limiter> limiters(GatewayProperties properties) {
+			List<Limiter> limiters = new ArrayList<>();
+			List<RouteDefinition> routes = properties.getRoutes();
+			for (int index = 0; index < routes.size(); index++) {
+				List<FilterDefinition> filters = new ArrayList<>(properties.getDefaultFilters());
+				filters.addAll(routes.get(index).getFilters());
+				for (FilterDefinition filter : filters) {
+					if ("RequestRateLimiter".equals(filter.getName())) {
+						limiters.add(limiter(routes.get(index), index, filter.getArgs()));
+					}
+				}
+			}
+			return limiters;
+		}
+
+		/** Only the arguments for the limiter have a prefix. */
+		private static Limiter limiter(RouteDefinition route, int index, Map<String, String> arguments) {
+			String bean = arguments.getOrDefault("rate-limiter", arguments.getOrDefault("rateLimiter", ""));
+			boolean hasArguments = arguments.keySet().stream().anyMatch((name) -> name.contains("."));
+			return new Limiter(new LimitedRoute(String.valueOf(route.getId()), bean), index, hasArguments);
 		}
 
 		private static Set<WeightedRoute> weightedRoutes(List<Route> routes) {
