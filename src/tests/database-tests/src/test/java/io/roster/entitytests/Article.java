@@ -2,15 +2,19 @@ package io.roster.entitytests;
 
 import java.io.Serializable;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 
 import jakarta.persistence.Access;
 import jakarta.persistence.AccessType;
+import jakarta.persistence.AttributeConverter;
 import jakarta.persistence.CascadeType;
 import jakarta.persistence.Column;
+import jakarta.persistence.Convert;
 import jakarta.persistence.Entity;
 import jakarta.persistence.GeneratedValue;
 import jakarta.persistence.Id;
@@ -21,13 +25,16 @@ import jakarta.persistence.ManyToMany;
 import jakarta.persistence.ManyToOne;
 import jakarta.persistence.MappedSuperclass;
 import jakarta.persistence.OneToMany;
+import jakarta.persistence.OrderColumn;
 import jakarta.persistence.PostLoad;
 import org.hibernate.annotations.ColumnTransformer;
 import org.hibernate.annotations.DynamicUpdate;
 import org.hibernate.annotations.Filter;
 import org.hibernate.annotations.FilterDef;
 import org.hibernate.annotations.Immutable;
+import org.hibernate.annotations.JdbcTypeCode;
 import org.hibernate.annotations.SQLRestriction;
+import org.hibernate.type.SqlTypes;
 import org.jspecify.annotations.Nullable;
 
 /** The parent of small entities that each have one special mapping. */
@@ -116,6 +123,52 @@ abstract class Article {
 
 		@ColumnTransformer(write = "lower(?)")
 		String name = "PEN";
+
+	}
+
+	/** Columns that may return another value than the one that was written. */
+	@Entity(name = "Measured")
+	static class Measured extends Article {
+
+		@Column(columnDefinition = "numeric(10, 2)")
+		double weight = 0.125;
+
+		Instant checked = Instant.ofEpochSecond(1_800_000_000, 123_456_789);
+
+		@JdbcTypeCode(SqlTypes.JSON)
+		String details = "{\"width\":1e2,\"id\":[1]}";
+
+		@Convert(converter = Salted.class)
+		StringBuilder secret = new StringBuilder("pin");
+
+	}
+
+	static class Salted implements AttributeConverter<StringBuilder, String> {
+
+		@Override
+		public String convertToDatabaseColumn(StringBuilder value) {
+			return UUID.randomUUID() + ":" + value;
+		}
+
+		@Override
+		public StringBuilder convertToEntityAttribute(String column) {
+			return new StringBuilder(column.substring(column.indexOf(':') + 1));
+		}
+
+	}
+
+	@Entity(name = "Crate")
+	static class Crate extends Article {
+
+		@OneToMany(cascade = CascadeType.ALL)
+		@JoinColumn(name = "crate_id", nullable = false)
+		@OrderColumn
+		List<Bottle> bottles = new ArrayList<>(List.of(new Bottle()));
+
+	}
+
+	@Entity(name = "Bottle")
+	static class Bottle extends Article {
 
 	}
 

@@ -20,14 +20,11 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mybatis.spring.SqlSessionFactoryBean;
 import org.mybatis.spring.SqlSessionTemplate;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.OptimisticLockingFailureException;
 import org.springframework.data.domain.Pageable;
@@ -39,7 +36,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 /** Tests what a locked method sees of the entities that its caller has loaded. */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(OutputCaptureExtension.class)
 class LoadedEntitiesTests {
 
 	private static final Runnable NOTHING = () -> {
@@ -206,34 +202,16 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
-	void aQueryOutsideOfARepositoryWarnsOnce(CapturedOutput output) {
-		Runnable query = () -> this.store.entities.createQuery("from Purchase", Purchase.class).getResultList();
-		withOutdatedPurchase((purchase) -> this.store.methods.query(query));
-		withOutdatedPurchase((purchase) -> this.store.methods.query(query));
-		assertThat(output).containsOnlyOnce("Methods.query may have used an entity that is older than its lock");
-	}
-
-	@Test
-	void anOutdatedEntityBehindAnAssociationWarns(CapturedOutput output) {
-		withOutdatedPurchase((purchase) -> {
-			this.store.methods.navigate(() -> this.store.entities.find(Purchase.Line.class, 1L));
-			assertThat(purchase.total).isZero();
-		});
-		assertThat(output).contains("Methods.navigate may have used", "an association leads to");
-	}
-
-	@Test
-	void theMethodCanRefreshAVersionedEntityItself(CapturedOutput output) {
+	void theMethodCanRefreshAVersionedEntityItself() {
 		this.store.inRequest(() -> {
 			Purchase.Wallet wallet = purchase().wallet;
 			this.store.asOtherWriter(() -> purchase().wallet.balance++);
-			this.store.methods.refresh(() -> {
+			locked(() -> {
 				this.store.entities.refresh(wallet);
 				wallet.balance++;
 			});
 		});
 		assertThat(purchase().wallet.balance).isEqualTo(2);
-		assertThat(output).doesNotContain("Methods.refresh");
 	}
 
 	@Test
@@ -263,16 +241,6 @@ class LoadedEntitiesTests {
 			assertThatThrownBy(() -> this.store.methods.locked(article, NOTHING))
 				.isInstanceOf(ConcurrencyFailureException.class);
 		});
-	}
-
-	@Test
-	void aChangeThatRepeatsOwnSqlIsNoConflict() {
-		this.store.inTransaction(() -> {
-			purchase().total = 5;
-			this.store.jdbc.update("update purchase set total = 5");
-			locked(() -> purchase().total++);
-		});
-		assertThat(purchase().total).isEqualTo(6);
 	}
 
 	@Test
@@ -383,14 +351,13 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
-	void aChangedCollectionOfAnOutdatedEntityIsSavedWithAWarning(CapturedOutput output) {
+	void aChangedCollectionOfAnOutdatedEntityIsSaved() {
 		withOutdatedPurchase((purchase) -> {
 			purchase.addLine(2);
-			this.store.methods.derive(() -> purchase().total++);
+			locked(() -> purchase().total++);
 		});
 		assertThat(purchase().total).isEqualTo(2);
 		assertThat(this.store.number("select count(*) from line")).isEqualTo(2);
-		assertThat(output).containsPattern("Methods.derive may have used .* based on outdated values");
 	}
 
 	@Test
@@ -441,17 +408,6 @@ class LoadedEntitiesTests {
 			locked(() -> purchase().total++);
 		});
 		assertThat(this.store.number("select total + quantity from purchase, line")).isEqualTo(5);
-	}
-
-	@Test
-	void ownSqlThatIsRepeatedInAnEntityBehindAnAssociationCountsOnce() {
-		this.store.inTransaction(() -> {
-			Purchase purchase = purchase();
-			this.store.jdbc.update("update purchase set total = total + 1");
-			this.store.methods.locked(purchase.firstLine(), NOTHING);
-			purchase.total++;
-		});
-		assertThat(purchase().total).isOne();
 	}
 
 	@Test

@@ -178,7 +178,6 @@ final class Store implements AutoCloseable {
 
 	}
 
-	/** A method warns only once, so each test of a warning has its own method. */
 	@Transactional
 	static class Methods {
 
@@ -193,23 +192,8 @@ final class Store implements AutoCloseable {
 			work.run();
 		}
 
-		@WithLock("purchases")
-		void query(Runnable work) {
-			work.run();
-		}
-
-		@WithLock("purchases")
-		void navigate(Runnable work) {
-			work.run();
-		}
-
-		@WithLock("purchases")
-		void derive(Runnable work) {
-			work.run();
-		}
-
-		@WithLock("purchases")
-		void refresh(Runnable work) {
+		@WithLock("receipts")
+		void underOtherLock(Runnable work) {
 			work.run();
 		}
 

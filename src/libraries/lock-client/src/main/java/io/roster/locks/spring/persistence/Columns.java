@@ -30,8 +30,12 @@ final class Columns {
 		JdbcMapping type = column.getJdbcMapping();
 		boolean isConvertedObject = type.getValueConverter() != null
 				&& property.getAttributeMetadata().getMutabilityPlan().isMutable();
-		boolean isTransformed = !"?".equals(column.getWriteExpression());
-		return isConvertedObject || isTransformed || type.getJdbcType().isFloat() || type.getJdbcType().isTemporal();
+		return isConvertedObject || hasWriteExpression(column) || type.getJdbcType().isFloat()
+				|| type.getJdbcType().isTemporal();
+	}
+
+	static boolean hasWriteExpression(BasicValuedModelPart column) {
+		return !"?".equals(column.getWriteExpression());
 	}
 
 	/**

@@ -5,25 +5,37 @@ import java.util.List;
 import java.util.Set;
 import java.util.WeakHashMap;
 
+import org.hibernate.collection.spi.PersistentCollection;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.event.service.spi.EventListenerRegistry;
-import org.hibernate.event.spi.AutoFlushEvent;
-import org.hibernate.event.spi.AutoFlushEventListener;
+import org.hibernate.event.spi.AbstractCollectionEvent;
 import org.hibernate.event.spi.EventType;
+import org.hibernate.event.spi.FlushEntityEvent;
+import org.hibernate.event.spi.FlushEntityEventListener;
 import org.hibernate.event.spi.InitializeCollectionEvent;
 import org.hibernate.event.spi.InitializeCollectionEventListener;
 import org.hibernate.event.spi.LoadEvent;
 import org.hibernate.event.spi.LoadEventListener;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
+import org.hibernate.event.spi.PreCollectionRemoveEvent;
+import org.hibernate.event.spi.PreCollectionRemoveEventListener;
+import org.hibernate.event.spi.PreCollectionUpdateEvent;
+import org.hibernate.event.spi.PreCollectionUpdateEventListener;
+import org.hibernate.event.spi.PreInsertEvent;
+import org.hibernate.event.spi.PreInsertEventListener;
+import org.hibernate.event.spi.PreUpdateEvent;
+import org.hibernate.event.spi.PreUpdateEventListener;
+import org.jspecify.annotations.Nullable;
 
 /**
- * A Hibernate event listener that reports the loads and queries of a locked call to the
- * call's {@link SessionCheck}. The listener runs after Hibernate's own listeners, and
- * does nothing outside a locked call.
+ * A Hibernate event listener that reports loads to the {@link SessionCheck} of a locked
+ * call, and reads and writes to the {@link FlushCheck}. The listener runs after
+ * Hibernate's own listeners, and does nothing without a lock.
  */
-final class HibernateListener
-		implements LoadEventListener, PostLoadEventListener, InitializeCollectionEventListener, AutoFlushEventListener {
+final class HibernateListener implements LoadEventListener, PostLoadEventListener, InitializeCollectionEventListener,
+		FlushEntityEventListener, PreInsertEventListener, PreUpdateEventListener, PreCollectionUpdateEventListener,
+		PreCollectionRemoveEventListener {
 
 	private static final Set<SessionFactoryImplementor> FACTORIES = Collections.newSetFromMap(new WeakHashMap<>());
 
@@ -35,15 +47,18 @@ final class HibernateListener
 			registry.appendListeners(EventType.LOAD, listener);
 			registry.appendListeners(EventType.POST_LOAD, listener);
 			registry.appendListeners(EventType.INIT_COLLECTION, listener);
-			registry.appendListeners(EventType.AUTO_FLUSH, listener);
+			registry.appendListeners(EventType.FLUSH_ENTITY, listener);
+			registry.appendListeners(EventType.PRE_INSERT, listener);
+			registry.appendListeners(EventType.PRE_UPDATE, listener);
+			registry.appendListeners(EventType.PRE_COLLECTION_UPDATE, listener);
+			registry.appendListeners(EventType.PRE_COLLECTION_REMOVE, listener);
 		}
 	}
 
 	/**
 	 * Refreshes the entity returned by {@code find} or {@code getReference} if it is
 	 * outdated and a refresh is safe, and fails if it has conflicting changes. Makes
-	 * {@code find} return {@code null} if the row has been deleted. Follows the
-	 * associations of a proxy that is being initialized.
+	 * {@code find} return {@code null} if the row has been deleted.
 	 */
 	@Override
 	public void onLoad(LoadEvent event, LoadType type) {
@@ -61,9 +76,6 @@ final class HibernateListener
 		else if (LOAD.equals(type)) {
 			check.check(List.of(entity));
 		}
-		else if (IMMEDIATE_LOAD.equals(type)) {
-			check.inspect(List.of(entity));
-		}
 	}
 
 	/**
@@ -73,6 +85,7 @@ final class HibernateListener
 	@Override
 	public void onPostLoad(PostLoadEvent event) {
 		LoadedEntities.withSessionCheck(() -> event.getSession(), (check) -> check.recordRead(event.getEntity()));
+		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.current().add(event.getEntity()));
 	}
 
 	/**
@@ -82,18 +95,41 @@ final class HibernateListener
 	public void onInitializeCollection(InitializeCollectionEvent event) {
 		LoadedEntities.withSessionCheck(() -> event.getSession(),
 				(check) -> check.checkElements(event.getCollection()));
+		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.current().add(event.getCollection()));
 	}
 
-	/**
-	 * Records the tables of a query that runs outside a repository. Within a transaction,
-	 * Hibernate fires this event before each query.
-	 */
 	@Override
-	public void onAutoFlush(AutoFlushEvent event) {
-		if (!LoadedEntities.isInRepositoryCall()) {
-			LoadedEntities.withSessionCheck(() -> event.getSession(),
-					(check) -> check.recordQuery(event.getQuerySpaces()));
-		}
+	public void onFlushEntity(FlushEntityEvent event) {
+		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.recordDirtyCheck(event.getEntity(),
+				event.getEntityEntry(), event.hasDirtyProperties()));
+	}
+
+	@Override
+	public boolean onPreInsert(PreInsertEvent event) {
+		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.recordInsert(event.getEntity()));
+		return false;
+	}
+
+	@Override
+	public boolean onPreUpdate(PreUpdateEvent event) {
+		FlushCheck.ifLocked(() -> event.getSession(), FlushCheck::checkUpdates);
+		return false;
+	}
+
+	@Override
+	public void onPreUpdateCollection(PreCollectionUpdateEvent event) {
+		FlushCheck.ifLocked(() -> sessionOf(event), FlushCheck::checkUpdates);
+	}
+
+	@Override
+	public void onPreRemoveCollection(PreCollectionRemoveEvent event) {
+		FlushCheck.ifLocked(() -> sessionOf(event), FlushCheck::checkUpdates);
+	}
+
+	/** The event of a stateless session has no session, and throws if asked for it. */
+	private static @Nullable Object sessionOf(AbstractCollectionEvent event) {
+		PersistentCollection<?> collection = event.getCollection();
+		return (collection != null) ? collection.getSession() : null;
 	}
 
 }

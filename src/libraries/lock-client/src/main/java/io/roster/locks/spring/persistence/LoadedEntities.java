@@ -1,19 +1,14 @@
 package io.roster.locks.spring.persistence;
 
-import java.util.Collections;
+import java.util.ArrayList;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Set;
-import java.util.WeakHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 
 import org.aopalliance.intercept.MethodInvocation;
 import org.hibernate.engine.spi.SessionImplementor;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 import org.springframework.data.util.Streamable;
 import org.springframework.orm.jpa.EntityManagerHolder;
@@ -22,34 +17,56 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
 /**
  * Guards a locked call against outdated entities, which the thread's Hibernate sessions
  * loaded before the call. Each such entity is compared with the database when the call
- * first receives or loads it.
+ * first receives or loads it. The {@link FlushCheck} covers all other entities.
  */
 public final class LoadedEntities {
 
-	private static final Logger log = LoggerFactory.getLogger(LoadedEntities.class);
-
 	private static final ThreadLocal<@Nullable LoadedEntities> CURRENT = new ThreadLocal<>();
-
-	private static final Set<Object> WARNED_METHODS = Collections
-		.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
 	private final Object method;
 
 	private final IdentityHashMap<Object, SessionCheck> checksBySession = new IdentityHashMap<>();
 
-	private int runningRepositoryCalls;
+	private final List<CurrentEntities> currentBySession = new ArrayList<>();
 
-	private LoadedEntities(Object method) {
+	private final boolean hasCallerTransaction;
+
+	private LoadedEntities(Object method, boolean hasCallerTransaction) {
 		this.method = method;
+		this.hasCallerTransaction = hasCallerTransaction;
 	}
 
 	private void addSessionChecks() {
 		for (Object resource : TransactionSynchronizationManager.getResourceMap().values()) {
 			SessionImplementor session = findOpenSession(resource);
-			if (session != null && session.getStatistics().getEntityCount() > 0) {
-				HibernateListener.registerWith(session.getFactory());
-				this.checksBySession.put(session, new SessionCheck(session, this.method.toString()));
+			if (session != null) {
+				addChecks(session);
 			}
+		}
+	}
+
+	/**
+	 * In the caller's transaction, a later call must know what this call has loaded, so
+	 * even an empty session is followed.
+	 */
+	private void addChecks(SessionImplementor session) {
+		boolean hasEntities = session.getStatistics().getEntityCount() > 0;
+		if (!hasEntities && !this.hasCallerTransaction) {
+			return;
+		}
+		HibernateListener.registerWith(session.getFactory());
+		CurrentEntities current = FlushCheck.of(session).current();
+		current.beginCall(this.method.toString());
+		this.currentBySession.add(current);
+		if (hasEntities) {
+			this.checksBySession.put(session, new SessionCheck(session, this.method.toString(), current));
+		}
+	}
+
+	private void endCall() {
+		this.currentBySession.forEach(CurrentEntities::endCall);
+		if (this.hasCallerTransaction) {
+			this.currentBySession.forEach(CurrentEntities::keepChangedEntities);
 		}
 	}
 
@@ -65,61 +82,51 @@ public final class LoadedEntities {
 
 	/**
 	 * Invokes a locked method and checks the entities that it receives or loads, which
-	 * may refresh them. If the method returns normally and may have used an outdated
-	 * entity, logs a warning, at most once per method.
+	 * may refresh them. Until the lock is released, a flush fails if it would write an
+	 * outdated entity.
 	 * @param invocation the invocation, whose locks are already held
 	 * @param method an object that identifies the method, and whose string form is used
 	 * in messages
 	 * @param hasNewLock {@code false} if the callers already held all locks of the call,
-	 * in which case an enclosing call on this thread provides the checks and logs the
-	 * warning
+	 * in which case an enclosing call on this thread provides the checks
+	 * @param hasCallerTransaction whether the call runs inside a transaction of its
+	 * caller
 	 * @return the result of the method
 	 * @throws Throwable if the method fails, or if an entity has conflicting changes
 	 */
-	public static @Nullable Object invokeWithChecks(MethodInvocation invocation, Object method, boolean hasNewLock)
-			throws Throwable {
+	public static @Nullable Object invokeWithChecks(MethodInvocation invocation, Object method, boolean hasNewLock,
+			boolean hasCallerTransaction) throws Throwable {
 		LoadedEntities enclosing = CURRENT.get();
 		if (enclosing != null && !hasNewLock) {
 			HibernateSpi.use(() -> enclosing.checkArguments(invocation));
 			return invocation.proceed();
 		}
-		LoadedEntities entities = new LoadedEntities(method);
-		HibernateSpi.use(entities::addSessionChecks);
+		LoadedEntities entities = new LoadedEntities(method, hasCallerTransaction);
 		CURRENT.set(entities);
 		try {
+			HibernateSpi.use(entities::addSessionChecks);
 			HibernateSpi.use(() -> entities.checkArguments(invocation));
-			Object result = invocation.proceed();
-			entities.warnOnce();
-			return result;
+			return invocation.proceed();
 		}
 		finally {
 			CURRENT.set(enclosing);
+			HibernateSpi.use(entities::endCall);
 		}
 	}
 
 	/**
 	 * Invokes a repository method. Within a locked call that has a session to check, also
-	 * checks the entities in the result, which may refresh them, unless the method
-	 * returns a {@link Stream}.
+	 * checks the entities in the result, which may refresh them.
 	 */
 	static @Nullable Object invokeAndCheckResult(MethodInvocation repositoryCall) throws Throwable {
 		LoadedEntities entities = CURRENT.get();
 		if (entities == null || entities.checksBySession.isEmpty()) {
 			return repositoryCall.proceed();
 		}
-		if (repositoryCall.getMethod().getReturnType() == Stream.class) {
-			return repositoryCall.proceed();
-		}
-		entities.runningRepositoryCalls++;
-		try {
-			Object result = repositoryCall.proceed();
-			Object content = (result instanceof Streamable<?> page) ? page.toList() : result;
-			HibernateSpi.use(() -> entities.check(EntityCandidates.findIn(content)));
-			return result;
-		}
-		finally {
-			entities.runningRepositoryCalls--;
-		}
+		Object result = repositoryCall.proceed();
+		Object content = (result instanceof Streamable<?> page) ? page.toList() : result;
+		HibernateSpi.use(() -> entities.check(EntityCandidates.findIn(content)));
+		return result;
 	}
 
 	/**
@@ -140,15 +147,6 @@ public final class LoadedEntities {
 		});
 	}
 
-	/**
-	 * Returns whether the current locked call is executing a repository method whose
-	 * result will be checked.
-	 */
-	static boolean isInRepositoryCall() {
-		LoadedEntities entities = CURRENT.get();
-		return entities != null && entities.runningRepositoryCalls > 0;
-	}
-
 	private void checkArguments(MethodInvocation invocation) {
 		for (SessionCheck check : this.checksBySession.values()) {
 			check.check(EntityCandidates.findInArguments(invocation.getArguments(), check::isEntity));
@@ -158,27 +156,6 @@ public final class LoadedEntities {
 	private void check(List<Object> candidates) {
 		for (SessionCheck check : this.checksBySession.values()) {
 			check.check(candidates);
-		}
-	}
-
-	private void warnOnce() {
-		if (this.checksBySession.isEmpty() || WARNED_METHODS.contains(this.method)) {
-			return;
-		}
-		try {
-			for (SessionCheck check : this.checksBySession.values()) {
-				String problem = check.findProblem();
-				if (problem != null && WARNED_METHODS.add(this.method)) {
-					log.warn(
-							"{} may have used an entity that is older than its lock: {}. Do not load the entity before "
-									+ "the lock, or call EntityManager.refresh in the method",
-							this.method, problem);
-				}
-			}
-		}
-		catch (RuntimeException | LinkageError | StackOverflowError ex) {
-			// The method has succeeded, and a warning must not change that.
-			log.debug("The search for outdated entities of {} was skipped", this.method, ex);
 		}
 	}
 

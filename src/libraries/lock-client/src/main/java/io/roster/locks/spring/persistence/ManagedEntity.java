@@ -18,6 +18,7 @@ import org.hibernate.engine.spi.Status;
 import org.hibernate.metamodel.mapping.AttributeMapping;
 import org.hibernate.metamodel.mapping.BasicValuedModelPart;
 import org.hibernate.metamodel.mapping.PluralAttributeMapping;
+import org.hibernate.persister.collection.CollectionPersister;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +71,7 @@ final class ManagedEntity {
 			return null;
 		}
 		Object instance = Hibernate.unproxy(value);
-		EntityEntry entry = session.getPersistenceContext().getEntry(instance);
+		EntityEntry entry = session.getPersistenceContextInternal().getEntry(instance);
 		return (entry != null) ? new ManagedEntity(session, instance, entry) : null;
 	}
 
@@ -135,6 +136,14 @@ final class ManagedEntity {
 	}
 
 	/**
+	 * Returns whether the current transaction has written all columns of the row, and
+	 * thereby locked them with the values that the session knows.
+	 */
+	boolean isWhollyWrittenByTransaction() {
+		return isWrittenByTransaction() && !this.entry.getPersister().isDynamicUpdate();
+	}
+
+	/**
 	 * Returns whether the session treated the entity as read-only when this view was
 	 * created. Hibernate also loads immutable entities as read-only.
 	 */
@@ -188,11 +197,9 @@ final class ManagedEntity {
 		return false;
 	}
 
-	/**
-	 * Returns whether the entity is mapped to any of the given tables.
-	 */
-	boolean isStoredIn(Set<String> tables) {
-		return Stream.of(this.entry.getPersister().getPropertySpaces()).anyMatch(tables::contains);
+	boolean hasLoadedCollection() {
+		return flattenProperties().filter(Property::isCollection)
+			.anyMatch((part) -> part.current() != null && Hibernate.isInitialized(part.current()));
 	}
 
 	/**
@@ -263,9 +270,50 @@ final class ManagedEntity {
 		return isChangedInDatabase(copy) && anyPropertyMatches(copy, this::isPartOfUpdate, Property::conflictsWith);
 	}
 
+	/**
+	 * Returns a column that the update or deletion of the entity would overwrite, and
+	 * that somebody has written since the entity was loaded.
+	 */
+	@Nullable Property findOverwrittenColumn(ManagedEntity copy) {
+		return findProperty(copy, this::isPartOfUpdate, Property::isWrittenSinceLoad);
+	}
+
 	/** Does not check whether the property is updatable. */
 	private boolean isPartOfUpdate(Property property) {
-		return !this.entry.getPersister().isDynamicUpdate() || property.isChanged();
+		return !this.entry.getPersister().isDynamicUpdate() || property.isChanged() || !hasRow();
+	}
+
+	/**
+	 * Returns the property of a loaded collection, which the application may since have
+	 * replaced, if the collection has other elements in the database.
+	 */
+	@SuppressWarnings("ReferenceEquality")
+	@Nullable Property findIfOutdated(PersistentCollection<?> collection, ManagedEntity copy) {
+		return findProperty(copy, (property) -> true, (part, stored) -> {
+			boolean isCollection = part.loaded() == collection || part.current() == collection;
+			return isCollection && isOutdated(new Property(part.mapping(), collection, collection), stored, copy);
+		});
+	}
+
+	/**
+	 * The session's own writes of an entity can add it to a one-to-many collection, and
+	 * can hide it behind a restriction or a filter. There, only an unknown entity counts.
+	 */
+	private boolean isOutdated(Property collection, @Nullable Object stored, ManagedEntity copy) {
+		if (!collection.isOutdated(stored)) {
+			return false;
+		}
+		PluralAttributeMapping plural = (PluralAttributeMapping) collection.mapping();
+		CollectionPersister type = plural.getCollectionDescriptor();
+		boolean isRestricted = plural.hasWhereRestrictions() || type.isAffectedByEnabledFilters(this.session);
+		if (!type.isOneToMany() && !isRestricted) {
+			return true;
+		}
+		return EntityCandidates.findIn(stored).stream().anyMatch((element) -> isUnknown(of(copy.session, element)));
+	}
+
+	private boolean isUnknown(@Nullable ManagedEntity copy) {
+		return copy != null && this.session.getPersistenceContextInternal().getEntity(copy.key()) == null;
 	}
 
 	/**
@@ -301,6 +349,11 @@ final class ManagedEntity {
 
 	private boolean anyPropertyMatches(ManagedEntity copy, Predicate<Property> included,
 			BiPredicate<Property, @Nullable Object> test) {
+		return findProperty(copy, included, test) != null;
+	}
+
+	private @Nullable Property findProperty(ManagedEntity copy, Predicate<Property> included,
+			BiPredicate<Property, @Nullable Object> test) {
 		// Unlike the fields, the loaded state is not affected by @PostLoad methods.
 		Object[] stored = copy.entry.getLoadedState();
 		if (stored == null || isReadOnly()) {
@@ -309,10 +362,10 @@ final class ManagedEntity {
 		for (Property property : this.properties) {
 			if (included.test(property)
 					&& property.anyPartMatches(stored[property.mapping().getStateArrayPosition()], test)) {
-				return true;
+				return property;
 			}
 		}
-		return false;
+		return null;
 	}
 
 	/**

@@ -170,9 +170,31 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 			return false;
 		}
 		AttributeMetadata metadata = this.mapping.getAttributeMetadata();
-		boolean mayHaveDefault = this.loaded == null
-				&& this.mapping.findContainingEntityMapping().getEntityPersister().isDynamicInsert();
+		boolean mayHaveDefault = this.loaded == null && isDynamicInsert();
 		return metadata.isInsertable() && metadata.isUpdatable() && !mayHaveDefault && isOutdated(stored);
+	}
+
+	/**
+	 * Returns whether this property is a column or a to-one association that a flush can
+	 * write, and that somebody has written since it was loaded. It makes no difference
+	 * whether the application has set the same value: two subtractions of 10 do so.
+	 */
+	boolean isWrittenSinceLoad(@Nullable Object stored) {
+		if (!(this.mapping instanceof BasicValuedModelPart column)) {
+			return !isCollection() && isChangedInDatabase(stored);
+		}
+		AttributeMetadata metadata = this.mapping.getAttributeMetadata();
+		if (column.isFormula() || !metadata.isUpdatable() || !isOutdated(stored)) {
+			return false;
+		}
+		if (this.loaded == null) {
+			return metadata.isInsertable() && !isDynamicInsert();
+		}
+		return stored == null || ColumnChange.isWrite(this, column, this.loaded, stored);
+	}
+
+	private boolean isDynamicInsert() {
+		return this.mapping.findContainingEntityMapping().getEntityPersister().isDynamicInsert();
 	}
 
 	/**

@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Set;
@@ -27,7 +26,8 @@ import org.springframework.dao.ConcurrencyFailureException;
  * Compares the entities of one Hibernate session with the database during one locked
  * call. An entity that matches its row is never modified. Outdated columns get a
  * {@link ColumnUpdate}. Where that is not enough, the entity gets an
- * {@link EntityRefresh}. If neither is safe, the entity is left as it is.
+ * {@link EntityRefresh}. If neither is safe, the entity is left to the
+ * {@link FlushCheck}.
  */
 final class SessionCheck {
 
@@ -35,28 +35,16 @@ final class SessionCheck {
 
 	private final String method;
 
+	private final CurrentEntities current;
+
 	/** The entities that Hibernate has read from the database during the call. */
 	private final Set<Object> readDuringCall = identitySet();
 
 	/** The entities that the method has received or loaded. */
 	private final Set<Object> checked = identitySet();
 
-	/** The entities that the method can reach through an association. */
-	private final Set<Object> reached = identitySet();
-
 	/** The checked entities whose rows no longer exist. */
 	private final Set<Object> deleted = identitySet();
-
-	/**
-	 * The outdated entities that were not refreshed, each with a description for the
-	 * warning.
-	 */
-	private final IdentityHashMap<Object, String> problems = new IdentityHashMap<>();
-
-	/**
-	 * The tables that the call has queried outside repositories.
-	 */
-	private final Set<String> queriedTables = new HashSet<>();
 
 	/**
 	 * Whether a comparison or a refresh is in progress, whose loads must not be checked.
@@ -65,9 +53,10 @@ final class SessionCheck {
 
 	private boolean hasUpdatedColumns;
 
-	SessionCheck(SessionImplementor session, String method) {
+	SessionCheck(SessionImplementor session, String method, CurrentEntities current) {
 		this.session = session;
 		this.method = method;
+		this.current = current;
 	}
 
 	private static Set<Object> identitySet() {
@@ -83,29 +72,14 @@ final class SessionCheck {
 				|| this.session.getFactory().getMappingMetamodel().isEntityClass(value.getClass());
 	}
 
-	/**
-	 * Records that an entity has been read from the database during the call, and clears
-	 * any problem recorded for it. Also prunes detached entities from oversized tracking
-	 * sets.
-	 */
 	void recordRead(Object entity) {
 		this.readDuringCall.add(entity);
-		this.problems.remove(entity);
 		forgetDetachedEntities();
 	}
 
 	/**
-	 * Records the tables of a query that ran outside a repository, for
-	 * {@link #findProblem()}.
-	 */
-	void recordQuery(Set<String> tables) {
-		this.queriedTables.addAll(tables);
-	}
-
-	/**
-	 * Checks the entity that a {@code find} has returned, refreshing it if necessary. A
-	 * deletion found here causes no warning, because the caller does not receive the
-	 * entity. Skips the check unless the session is {@linkplain #isIdle() idle}.
+	 * Checks the entity that a {@code find} has returned, refreshing it if necessary.
+	 * Skips the check unless the session is {@linkplain #isIdle() idle}.
 	 * @return the given entity, or {@code null} if its row has been deleted
 	 */
 	@Nullable Object checkFound(Object found) {
@@ -113,20 +87,14 @@ final class SessionCheck {
 			return found;
 		}
 		check(List.of(found));
-		Object entity = Hibernate.unproxy(found);
-		if (this.deleted.contains(entity)) {
-			this.problems.remove(entity);
-			return null;
-		}
-		return found;
+		return this.deleted.contains(Hibernate.unproxy(found)) ? null : found;
 	}
 
 	/**
 	 * Compares the entities among the candidates, and the entities to which they cascade
 	 * a refresh, with the database if they were loaded before the call. Updates outdated
-	 * entities where that is safe, and {@linkplain #inspect inspects} the other
-	 * associations. Each entity is checked only once, unless its row could not be read.
-	 * Does nothing unless the session is {@linkplain #isIdle() idle}.
+	 * entities where that is safe. Each entity is checked only once, unless its row could
+	 * not be read. Does nothing unless the session is {@linkplain #isIdle() idle}.
 	 * @throws ConcurrencyFailureException if saving an entity would overwrite a change by
 	 * another writer, if a required row has been deleted, or if a version changes during
 	 * the refresh
@@ -136,13 +104,11 @@ final class SessionCheck {
 			return;
 		}
 		List<ManagedEntity> olderThanLock = new ArrayList<>();
-		List<ManagedEntity> received = new ArrayList<>();
 		Deque<Object> pending = new ArrayDeque<>(candidates);
 		while (!pending.isEmpty()) {
 			ManagedEntity entity = ManagedEntity.of(this.session, pending.remove());
 			if (entity != null && this.checked.add(entity.instance())) {
 				pending.addAll(entity.associatedEntities(Property::cascadesRefresh));
-				received.add(entity);
 				if (isOlderThanLock(entity)) {
 					olderThanLock.add(entity);
 				}
@@ -153,27 +119,27 @@ final class SessionCheck {
 		if (wasCompared) {
 			runWithoutChecks(olderThanLock, refresh::run);
 		}
-		List<Object> associated = new ArrayList<>();
-		for (ManagedEntity entity : received) {
-			associated.addAll(entity.withCurrentValues().associatedEntities(Property::refersToEntities));
-		}
-		inspect(associated);
 		forgetDetachedEntities();
 	}
 
 	private void updateOutdated(List<ManagedEntity> entities, StoredEntities stored, EntityRefresh refresh) {
 		for (ManagedEntity entity : entities) {
-			this.problems.remove(entity.instance());
 			ManagedEntity copy = stored.copyOf(entity.key());
 			if (copy == null) {
 				recordDeleted(entity);
 			}
-			else if (entity.hasOtherVersionThan(copy)) {
-				this.problems.put(entity.instance(), entity + " has an outdated version");
+			else if (!entity.hasOtherVersionThan(copy)) {
+				update(entity, copy, stored, refresh);
 			}
-			else if (needsRefresh(entity, copy, stored) || !tryUpdateColumns(entity, copy)) {
-				refreshOrReport(entity, copy, stored, refresh);
-			}
+		}
+	}
+
+	private void update(ManagedEntity entity, ManagedEntity copy, StoredEntities stored, EntityRefresh refresh) {
+		if (!needsRefresh(entity, copy, stored) && tryUpdateColumns(entity, copy)) {
+			this.current.add(entity.instance());
+		}
+		else if (!refresh.tryAdd(entity, stored)) {
+			updateColumnsOrFail(entity, copy);
 		}
 	}
 
@@ -181,14 +147,10 @@ final class SessionCheck {
 		if (!entity.hasOutdatedColumn(copy)) {
 			return true;
 		}
-		boolean hasUnsavedChanges = entity.hasUnsavedChanges(copy);
 		if (!new ColumnUpdate(this.session, entity, copy).tryApply()) {
 			return false;
 		}
 		this.hasUpdatedColumns = true;
-		if (hasUnsavedChanges) {
-			this.problems.put(entity.instance(), entity + " has changes that may be based on outdated values");
-		}
 		return true;
 	}
 
@@ -211,29 +173,17 @@ final class SessionCheck {
 		return copy != null && entity.hasOutdatedColumn(copy);
 	}
 
-	private void refreshOrReport(ManagedEntity entity, ManagedEntity copy, StoredEntities stored,
-			EntityRefresh refresh) {
-		if (refresh.tryAdd(entity, stored)) {
-			return;
-		}
+	private void updateColumnsOrFail(ManagedEntity entity, ManagedEntity copy) {
 		boolean wasUpdated = entity.lacksOnlyOwnRows(copy) && tryUpdateColumns(entity, copy);
 		if (!wasUpdated && entity.conflictsWith(copy)) {
 			throw EntityRefresh.createConflictException(entity, this.method,
 					"a refresh would discard unsaved changes, renew a version or bypass a filter", null);
 		}
-		this.problems.put(entity.instance(), entity + " differs from the database, and cannot be refreshed");
 	}
 
 	private void recordDeleted(ManagedEntity entity) {
-		if (entity.isWrittenByTransaction()) {
-			return;
-		}
-		if (entity.isHiddenByOwnUpdate()) {
-			this.problems.put(entity.instance(), entity + " is hidden by its @SQLRestriction");
-		}
-		else {
+		if (!entity.isWrittenByTransaction() && !entity.isHiddenByOwnUpdate()) {
 			this.deleted.add(entity.instance());
-			this.problems.put(entity.instance(), entity + " was deleted");
 		}
 	}
 
@@ -242,12 +192,8 @@ final class SessionCheck {
 	 * columns does not load lazy collections, so its cascade continues here.
 	 */
 	void checkElements(PersistentCollection<?> collection) {
-		List<Object> elements = EntityCandidates.findIn(collection);
 		if (this.hasUpdatedColumns && this.checked.contains(collection.getOwner()) && cascadesRefresh(collection)) {
-			check(elements);
-		}
-		else {
-			inspect(elements);
+			check(EntityCandidates.findIn(collection));
 		}
 	}
 
@@ -256,50 +202,6 @@ final class SessionCheck {
 			.getMappingMetamodel()
 			.getCollectionDescriptor(collection.getRole());
 		return new Property(type.getAttributeMapping(), collection, collection).cascadesRefresh();
-	}
-
-	/**
-	 * Records a problem for each outdated, {@linkplain #isUnprotected unprotected} entity
-	 * among the candidates and behind their to-one associations. Changes nothing, because
-	 * the lock may have nothing to do with these entities. Does nothing unless the
-	 * session is {@linkplain #isIdle() idle}.
-	 */
-	void inspect(List<Object> candidates) {
-		if (candidates.isEmpty() || !isIdle()) {
-			return;
-		}
-		List<ManagedEntity> unprotected = findUnprotected(candidates);
-		tryCompare(unprotected, (stored) -> {
-			for (ManagedEntity entity : unprotected) {
-				ManagedEntity copy = stored.copyOf(entity.key());
-				if (copy != null && entity.isChangedInDatabase(copy)) {
-					this.problems.put(entity.instance(), "an association leads to " + entity + ", which is outdated");
-				}
-			}
-		});
-	}
-
-	private List<ManagedEntity> findUnprotected(List<Object> candidates) {
-		List<ManagedEntity> unprotected = new ArrayList<>();
-		Deque<Object> pending = new ArrayDeque<>(candidates);
-		while (!pending.isEmpty()) {
-			ManagedEntity entity = ManagedEntity.of(this.session, pending.remove());
-			if (entity != null && this.reached.add(entity.instance())) {
-				pending.addAll(toOneTargetsOf(entity));
-				if (isUnprotected(entity)) {
-					unprotected.add(entity);
-				}
-			}
-		}
-		return unprotected;
-	}
-
-	/**
-	 * Omits collections. Otherwise a loop over the lines of an order would read all lines
-	 * in each call.
-	 */
-	private static List<Object> toOneTargetsOf(ManagedEntity entity) {
-		return entity.associatedEntities((property) -> !property.isCollection());
 	}
 
 	/**
@@ -318,7 +220,6 @@ final class SessionCheck {
 			}
 			for (ManagedEntity entity : entities) {
 				this.checked.remove(entity.instance());
-				this.problems.put(entity.instance(), entity + " could not be read without a transaction (" + ex + ")");
 			}
 			return false;
 		}
@@ -342,41 +243,8 @@ final class SessionCheck {
 		}
 	}
 
-	/**
-	 * Returns a description of an entity that may still be outdated at the end of the
-	 * call, or {@code null} if there is none or the session is closed. Discards the
-	 * problems of detached entities, and returns any remaining problem. Failing that,
-	 * looks for an unprotected entity in a table that the call has queried outside
-	 * repositories. Does not read the database.
-	 */
-	@Nullable String findProblem() {
-		if (!this.session.isOpen()) {
-			return null;
-		}
-		this.problems.keySet().removeIf(this::isDetached);
-		if (!this.problems.isEmpty()) {
-			return this.problems.values().iterator().next();
-		}
-		if (this.queriedTables.isEmpty()) {
-			return null;
-		}
-		for (Object managed : this.session.getManagedEntities()) {
-			ManagedEntity entity = ManagedEntity.of(this.session, managed);
-			if (entity != null && isUnprotected(entity) && entity.isStoredIn(this.queriedTables)) {
-				return "a query outside of a repository may have returned " + entity;
-			}
-		}
-		return null;
-	}
-
 	private boolean isOlderThanLock(ManagedEntity entity) {
 		return entity.hasRow() && !this.readDuringCall.contains(entity.instance());
-	}
-
-	/** A row that the current transaction has written is thereby locked. */
-	private boolean isUnprotected(ManagedEntity entity) {
-		boolean wasCompared = this.checked.contains(entity.instance());
-		return isOlderThanLock(entity) && !wasCompared && !entity.isVersioned() && !entity.isWrittenByTransaction();
 	}
 
 	/**
@@ -396,7 +264,7 @@ final class SessionCheck {
 	/** Frees the entities of a batch job that clears its session periodically. */
 	private void forgetDetachedEntities() {
 		int limit = 2 * this.session.getPersistenceContext().getNumberOfManagedEntities();
-		for (Set<Object> entities : List.of(this.readDuringCall, this.checked, this.reached)) {
+		for (Set<Object> entities : List.of(this.readDuringCall, this.checked)) {
 			if (entities.size() > limit) {
 				entities.removeIf(this::isDetached);
 			}

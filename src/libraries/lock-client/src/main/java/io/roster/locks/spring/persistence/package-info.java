@@ -5,9 +5,11 @@
  * <li>{@code LoadedEntities} tracks one locked call. It receives entities from the
  * arguments, from {@code HibernateListener} and from {@code RepositoryPostProcessor}.
  * <li>{@code SessionCheck} compares each {@code ManagedEntity} with its copy in
- * {@code StoredEntities}, and decides whether to update, to fail or to warn.
+ * {@code StoredEntities}, and decides whether to update it or to fail.
  * <li>{@code ColumnUpdate} copies the outdated columns.
  * <li>{@code EntityRefresh} calls Hibernate's refresh where that is not enough.
+ * <li>{@code FlushCheck} fails a flush that would write an outdated entity. It skips the
+ * {@code CurrentEntities}.
  * </ol>
  * These classes never flush a session. Only {@code ManagedEntity.setValue} writes
  * Hibernate's snapshot of an entity.

@@ -166,6 +166,12 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 		JdbcFence.check(this, name, hold.lock.fencingToken(), method, beganBeforeGrant);
 	}
 
+	/** Returns whether a transaction of the call's callers is open. */
+	static boolean isOpenAround(LockedCall call) {
+		long grant = call.grantNumber();
+		return OPEN_TRANSACTIONS.get().stream().anyMatch((open) -> grant == 0 || grant > open.lastGrantBeforeStart);
+	}
+
 	@Override
 	public boolean isJta() {
 		if (this.traits == null) {

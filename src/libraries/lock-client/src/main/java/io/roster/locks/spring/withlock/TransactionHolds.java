@@ -81,8 +81,8 @@ final class TransactionHolds implements MethodInterceptor {
 		if (HAS_MYBATIS && hasNewLock) {
 			MyBatisCaches.clear();
 		}
-		Object result = (HAS_HIBERNATE && this.checksEntities)
-				? LoadedEntities.invokeWithChecks(invocation, call.method, hasNewLock) : invocation.proceed();
+		Object result = (HAS_HIBERNATE && this.checksEntities) ? LoadedEntities.invokeWithChecks(invocation,
+				call.method, hasNewLock, OpenTransaction.isOpenAround(call)) : invocation.proceed();
 		call.method.returnedWork().checkResult(result);
 		return result;
 	}

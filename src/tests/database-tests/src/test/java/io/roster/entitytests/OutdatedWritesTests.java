@@ -1,0 +1,337 @@
+package io.roster.entitytests;
+
+import java.io.IOException;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
+
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.hibernate.Hibernate;
+import org.hibernate.SessionFactory;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+import org.springframework.dao.OptimisticLockingFailureException;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+/** Tests the writes of entities that a locked method neither receives nor finds. */
+@Tag("slow")
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class OutdatedWritesTests {
+
+	private static final Runnable NOTHING = () -> {
+	};
+
+	@AutoClose
+	private final Store store;
+
+	OutdatedWritesTests() throws IOException {
+		this.store = new Store();
+	}
+
+	@BeforeEach
+	void saveAPurchase() {
+		this.store.deleteAll();
+		this.store.save(1);
+	}
+
+	@Test
+	void anAssociationAQueryAndAListLeadToTheSameFailure() {
+		record Command(List<Purchase> purchases) {
+		}
+		List<Function<Command, Purchase>> ways = List.of((command) -> command.purchases().get(0),
+				(command) -> Objects.requireNonNull(this.store.entities.find(Purchase.Line.class, 1L).purchase),
+				(command) -> this.store.entities.createQuery("from Purchase", Purchase.class).getSingleResult());
+		for (Function<Command, Purchase> way : ways) {
+			withOutdatedPurchase((purchase) -> {
+				Command command = new Command(List.of(purchase));
+				assertThatThrownBy(() -> this.store.methods.locked(command, () -> way.apply(command).total += 10))
+					.isInstanceOf(OptimisticLockingFailureException.class)
+					.hasMessageContainingAll("Purchase 1 is older than the lock", "Methods.locked", "'total'",
+							"EntityManager.refresh");
+			});
+		}
+		assertThat(total()).isEqualTo(ways.size());
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "COLUMN", "EMBEDDED", "JSON", "ELEMENT", "COLLECTION", "CHILD", "COLLECTION_OF_CHILD" })
+	void aWriteFailsOnlyAfterAnotherWriter(Cell cell) {
+		this.store.inRequest(() -> {
+			LongConsumer writer = cell.open(this.store.find(1));
+			locked(() -> writer.accept(1));
+			this.store.asOtherWriter(() -> cell.open(this.store.find(1)).accept(2));
+			assertRejected(() -> locked(() -> writer.accept(4)));
+		});
+		assertThat(cell.storedMarks(this.store)).isEqualTo(3);
+	}
+
+	@Test
+	void theSameIncrementOnBothSidesFails() {
+		withOutdatedPurchase((purchase) -> assertRejected(() -> locked(() -> purchase.total++)));
+	}
+
+	@Test
+	void theCommitOfTheCallerFailsAlsoAfterFurtherLocks() {
+		assertRejected(() -> this.store.inTransaction(() -> {
+			Purchase purchase = this.store.find(1);
+			this.store.asOtherWriter(() -> this.store.find(1).total++);
+			locked(() -> purchase.total += 10);
+			this.store.methods.underOtherLock(NOTHING);
+		}));
+		assertThat(total()).isOne();
+	}
+
+	@Test
+	void anEntityThatWasLoadedUnderAnOuterLockIsOlderThanTheInnerLock() {
+		this.store.save(2);
+		this.store.inRequest(() -> {
+			this.store.find(2);
+			assertRejected(() -> this.store.methods.underOtherLock(() -> {
+				Purchase purchase = this.store.find(1);
+				this.store.asOtherWriter(() -> this.store.find(1).total++);
+				locked(() -> purchase.total += 10);
+			}));
+		});
+	}
+
+	@Test
+	void aFailedFlushThatTheMethodCatchesCommitsNothing() {
+		withOutdatedPurchase((purchase) -> assertThatThrownBy(() -> locked(() -> {
+			this.store.jdbc.update("insert into booking values (1)");
+			purchase.total += 10;
+			assertThatThrownBy(this.store.entities::flush).hasMessageContaining("older than the lock");
+			this.store.entities.clear();
+		})).hasMessageContaining("rollback"));
+		assertThat(this.store.number("select count(*) from booking")).isZero();
+	}
+
+	@Test
+	void aWriteThatOnlyHibernateCausesFails() {
+		this.store.inTransaction(() -> this.store.find(1).addValuesWithoutEquals());
+		this.store.inRequest(() -> {
+			this.store.find(1);
+			locked(NOTHING);
+		});
+		withOutdatedPurchase((purchase) -> assertRejected(() -> locked(NOTHING)));
+	}
+
+	@Test
+	void aRemovalFailsOnlyAfterAnotherWriter() {
+		withSaved(new Article.Dynamic(), (article) -> {
+			this.store.jdbc.update("update dynamic set stock = 1 where id = ?", article.id);
+			assertRejected(() -> locked(() -> this.store.entities.remove(article)));
+		});
+		this.store.inRequest(() -> {
+			Purchase purchase = this.store.find(1);
+			Hibernate.initialize(purchase.items);
+			purchase.firstLine();
+			locked(() -> this.store.entities.remove(purchase));
+		});
+		assertThat(this.store.number("select count(*) from purchase")).isZero();
+	}
+
+	@Test
+	void aReplacedCollectionFailsOnlyAfterAnotherWriter() {
+		this.store.inRequest(() -> {
+			Purchase purchase = this.store.find(1);
+			Hibernate.initialize(purchase.tags);
+			locked(() -> purchase.tags = new HashSet<>(List.of(1L)));
+			this.store.asOtherWriter(() -> this.store.find(1).tags.add(2L));
+			assertRejected(() -> locked(() -> purchase.tags = new HashSet<>(List.of(1L, 4L))));
+		});
+	}
+
+	@Test
+	void aNewChildFailsOnlyAfterAnotherWriter() {
+		withSaved(new Article.Crate(), (crate) -> {
+			locked(() -> crate.bottles.add(new Article.Bottle()));
+			this.store.asOtherWriter(
+					() -> this.store.entities.find(Article.Crate.class, crate.id).bottles.add(new Article.Bottle()));
+			assertRejected(() -> locked(() -> crate.bottles.add(new Article.Bottle())));
+		});
+	}
+
+	@Test
+	void aDynamicUpdateFailsOnlyForTheColumnsThatItWrites() {
+		withSaved(new Article.Dynamic(), (article) -> {
+			this.store.jdbc.update("update dynamic set views = 5 where id = ?", article.id);
+			assertRejected(() -> locked(() -> {
+				article.stock++;
+				assertThat(this.store.entities.createQuery("select max(stock) from Dynamic").getSingleResult())
+					.isEqualTo(1L);
+				article.views++;
+			}));
+		});
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "weight = 10", "details = '{}'", "checked = null" })
+	void aColumnThatAltersValuesFailsOnlyAfterAnotherWriter(String change) {
+		withSaved(new Article.Measured(), (article) -> {
+			locked(() -> article.stock++);
+			this.store.jdbc.update("update measured set " + change + " where id = ?", article.id);
+			assertRejected(() -> locked(() -> article.stock++));
+		});
+	}
+
+	@Test
+	void aTimeThatATriggerMayHaveSetFailsOnlyIfTheMethodChangesIt() {
+		withSaved(new Article.Measured(), (article) -> {
+			this.store.jdbc.update("update measured set checked = '2020-01-01'");
+			locked(() -> article.stock++);
+			this.store.jdbc.update("update measured set checked = '2020-01-01'");
+			assertRejected(() -> locked(() -> article.checked = article.checked.plusSeconds(60)));
+		});
+	}
+
+	@Test
+	void anOutdatedEntityThatIsNotWrittenFailsNothingAndIsNotRead() {
+		withOutdatedPurchase((purchase) -> {
+			Purchase.Line line = purchase.firstLine();
+			long before = this.store.statements();
+			locked(() -> {
+				line.quantity = purchase.total;
+				purchase.total = 7;
+				this.store.entities.createQuery("select count(*) from Dynamic").getSingleResult();
+				purchase.total = 0;
+			});
+			assertThat(this.store.statements() - before).isOne();
+			locked(() -> purchase.addLine(2));
+		});
+		assertThat(total()).isOne();
+	}
+
+	@Test
+	void aWriteAfterTheReleaseIsNotChecked() {
+		withOutdatedPurchase((purchase) -> {
+			locked(NOTHING);
+			this.store.methods.withoutTransaction("", NOTHING);
+			this.store.inTransaction(() -> purchase.total = 7);
+		});
+		assertThat(total()).isEqualTo(7);
+	}
+
+	@Test
+	void ownSqlBeforeTheWriteNeedsARefresh() {
+		this.store.inRequest(() -> {
+			Purchase purchase = this.store.find(1);
+			locked(() -> {
+				this.store.jdbc.update("update purchase set total = 5");
+				this.store.entities.refresh(purchase);
+				purchase.total++;
+			});
+			assertRejected(() -> locked(() -> {
+				this.store.jdbc.update("update purchase set total = 9");
+				purchase.total = 9;
+			}));
+		});
+		assertThat(total()).isEqualTo(6);
+	}
+
+	@Test
+	void ownSqlMayBeRepeatedInAnEntityThatWasLoadedUnderTheLock() {
+		this.store.save(2);
+		this.store.save(3);
+		this.store.inTransaction(() -> {
+			LongStream.of(1, 2).forEach((id) -> locked(() -> incrementRowAndEntity(id)));
+			this.store.methods.underOtherLock(NOTHING);
+			incrementRowAndEntity(3);
+		});
+		assertThat(total()).isEqualTo(3);
+	}
+
+	private void incrementRowAndEntity(long id) {
+		Purchase purchase = this.store.find(id);
+		this.store.jdbc.update("update purchase set total = total + 1 where id = ?", id);
+		purchase.total++;
+	}
+
+	@Test
+	void aRowThatTheTransactionHasWrittenIsNotRead() {
+		this.store.inTransaction(() -> {
+			Purchase purchase = this.store.find(1);
+			purchase.total++;
+			this.store.entities.flush();
+			long before = this.store.statements();
+			locked(() -> purchase.total++);
+			this.store.entities.flush();
+			assertThat(this.store.statements() - before).isOne();
+		});
+	}
+
+	@Test
+	void aFlushReadsItsRowsWithOneStatement() {
+		LongStream.rangeClosed(2, 50).forEach(this.store::save);
+		assertThat(statementsOfIncrements(this::locked))
+			.isEqualTo(statementsOfIncrements(this.store::inTransaction) + 1);
+		assertThat(total()).isEqualTo(100);
+	}
+
+	private long statementsOfIncrements(Consumer<Runnable> call) {
+		long before = this.store.statements();
+		this.store.inRequest(() -> {
+			List<Purchase> purchases = this.store.purchases.findAll();
+			call.accept(() -> purchases.forEach((purchase) -> purchase.total++));
+		});
+		return this.store.statements() - before;
+	}
+
+	@Test
+	void aStatelessSessionIsLeftAlone() {
+		SessionFactory factory = this.store.entities.getEntityManagerFactory().unwrap(SessionFactory.class);
+		withOutdatedPurchase((purchase) -> locked(() -> factory.inStatelessTransaction((session) -> {
+			Article.Kit kit = new Article.Kit();
+			session.insert(kit);
+			session.update(kit);
+			session.delete(kit);
+		})));
+		assertThat(this.store.number("select count(*) from kit")).isZero();
+	}
+
+	private static void assertRejected(ThrowingCallable call) {
+		assertThatThrownBy(call).isInstanceOf(OptimisticLockingFailureException.class)
+			.hasMessageContaining("is older than the lock");
+	}
+
+	/** Runs a request that has saved the entity, and so knows its unaltered values. */
+	private <T> void withSaved(T entity, Consumer<T> request) {
+		this.store.inRequest(() -> {
+			this.store.inTransaction(() -> this.store.entities.persist(entity));
+			request.accept(entity);
+		});
+	}
+
+	/** Runs a request that has loaded the purchase before another writer has added 1. */
+	private void withOutdatedPurchase(Consumer<Purchase> request) {
+		this.store.inRequest(() -> {
+			Purchase purchase = this.store.find(1);
+			this.store.jdbc.update("update purchase set total = total + 1");
+			request.accept(purchase);
+		});
+	}
+
+	private long total() {
+		return this.store.number("select sum(total) from purchase");
+	}
+
+	/**
+	 * Wraps the work, because Roster checks the entities that an argument has captured.
+	 */
+	private void locked(Runnable work) {
+		this.store.methods.locked(null, work::run);
+	}
+
+}
