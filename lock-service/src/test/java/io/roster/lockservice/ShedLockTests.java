@@ -135,9 +135,11 @@ class ShedLockTests {
 
 	@Test
 	@Tag("slow")
-	void unreleasedLockExpiresAfterLockAtMostFor() {
-		assertThat(lock(this.here, Duration.ofSeconds(5), Duration.ZERO)).isPresent();
+	void lockExpiresAfterLockAtMostForAndALateUnlockDoesNothing() {
+		SimpleLock expired = lock(this.here, Duration.ofSeconds(5), Duration.ZERO).orElseThrow();
 		await().atMost(BOUND).until(() -> lock(this.there, LONG, Duration.ZERO).isPresent());
+		expired.unlock();
+		assertThat(lock(this.here, LONG, Duration.ZERO)).isEmpty();
 	}
 
 	@Test

@@ -77,7 +77,8 @@ class RentalDesk {
 		if (times.isPaused()) {
 			options = options.withoutRenewal();
 		}
-		try (HeldLock lock = this.locks.acquire(lockName(bike), options)) {
+		HeldLock lock = this.locks.acquire(lockName(bike), options);
+		try {
 			TimeUnit.MILLISECONDS.sleep(times.hold().toMillis());
 			if (!lock.isHeld()) {
 				throw new LeaseLostException("Lock " + lock.lock() + " expired, and nothing was written. Try again.");
@@ -86,6 +87,11 @@ class RentalDesk {
 			// lock.
 			TimeUnit.MILLISECONDS.sleep(times.pause().toMillis());
 			return this.store.addFenced(lock, createRental(bike, rider, lock));
+		}
+		finally {
+			// close() would report a lost lock, but the token alone decides on the
+			// rental.
+			lock.closeAsync().join();
 		}
 	}
 

@@ -224,11 +224,14 @@ public final class LockCommand extends Subcommand implements Callable<Integer> {
 			held.keepAtLeast(this.keep);
 		}
 		GuardedProcess job;
-		// Release the lease even if it was revoked, because others are waiting for it to
-		// end.
-		try (held) {
+		try {
 			job = startJob(held);
 			job.await();
+		}
+		finally {
+			// Others wait even for a revoked lease. Unlike close(), this does not fail a
+			// job that has ended before the loss.
+			held.closeAsync().join();
 		}
 		return job.exitCode();
 	}

@@ -14,7 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A lock that this process has acquired. {@link #close()} releases the lock.
+ * A lock that this process has acquired. {@link #close()} releases the lock, and throws
+ * {@link LeaseLostException} if the lock was lost without the holder having seen it.
  * <p>
  * The client renews the lock in the background, unless it was acquired
  * {@linkplain AcquireOptions#withoutRenewal() without renewal}. So a lock that nobody
@@ -62,6 +63,12 @@ public final class HeldLock implements AutoCloseable {
 	private boolean closed;
 
 	private @Nullable LostLock loss;
+
+	/**
+	 * Whether a public method has reported the loss to its caller. The client's own
+	 * checks therefore use {@link #timeLeft()} and {@link #isValid()}.
+	 */
+	private boolean isLossSeen;
 
 	/**
 	 * The explanation to report if the deadline passes.
@@ -129,7 +136,9 @@ public final class HeldLock implements AutoCloseable {
 
 	/**
 	 * Returns whether this process still holds the lock. Does not call the lock service.
-	 * If the deadline has passed, marks the lock as lost.
+	 * If the deadline has passed, marks the lock as lost. After {@code false}, the caller
+	 * must handle the loss: {@link #close()} and {@code @WithLock} do not report it
+	 * again.
 	 * @return {@code false} after the deadline, after {@link #close()}, after the client
 	 * was closed, and after the lock service has reported that the lease is gone or
 	 * revoked
@@ -139,11 +148,21 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the time until the deadline, which each renewal extends. If the deadline
-	 * has passed, marks the lock as lost.
+	 * Returns the time until the deadline, which each renewal extends. A result of zero
+	 * has the same effects as {@code false} from {@link #isHeld()}.
 	 * @return the remaining time, or zero if the lock is not held
 	 */
 	public synchronized Duration remaining() {
+		Duration remaining = timeLeft();
+		this.isLossSeen = this.loss != null;
+		return remaining;
+	}
+
+	boolean isValid() {
+		return !timeLeft().isZero();
+	}
+
+	synchronized Duration timeLeft() {
 		if (this.closed || this.loss != null) {
 			return Duration.ZERO;
 		}
@@ -194,11 +213,26 @@ public final class HeldLock implements AutoCloseable {
 	 * @throws IllegalStateException if this lock was closed
 	 */
 	public void renew() throws InterruptedException {
-		ServiceResponse response = LockClient
-			.await(this.requests.renew(this.fencingToken, deadlineToRenew(), this.requests.caller()));
-		if (!applyRenewal(response)) {
-			throw toRenewalException(response);
+		try {
+			ServiceResponse response = LockClient
+				.await(this.requests.renew(this.fencingToken, deadlineToRenew(), this.requests.caller()));
+			if (!applyRenewal(response)) {
+				throw toRenewalException(response);
+			}
 		}
+		catch (LockException ex) {
+			markLossAsSeen();
+			throw ex;
+		}
+	}
+
+	private synchronized void markLossAsSeen() {
+		this.isLossSeen |= unseenLoss() != null;
+	}
+
+	/** Checks the deadline, and returns the loss unless the holder has seen it. */
+	synchronized @Nullable LostLock unseenLoss() {
+		return (isValid() || this.isLossSeen) ? null : this.loss;
 	}
 
 	/**
@@ -248,9 +282,16 @@ public final class HeldLock implements AutoCloseable {
 			renew();
 			return;
 		}
-		ServiceResponse response = LockClient.await(this.requests.extend(newTtl, this.fencingToken, deadlineToRenew()));
-		if (!applyExtension(newTtl, response)) {
-			throw toRenewalException(response);
+		try {
+			ServiceResponse response = LockClient
+				.await(this.requests.extend(newTtl, this.fencingToken, deadlineToRenew()));
+			if (!applyExtension(newTtl, response)) {
+				throw toRenewalException(response);
+			}
+		}
+		catch (LockException ex) {
+			markLossAsSeen();
+			throw ex;
 		}
 	}
 
@@ -264,7 +305,7 @@ public final class HeldLock implements AutoCloseable {
 				&& response.hasProblemType(ServiceResponse.LOCK_HELD);
 		if (grantedAgain || heldByOther) {
 			synchronized (this) {
-				if (isHeld()) {
+				if (isValid()) {
 					markLost(Reason.GONE, "the lease was already gone when a longer TTL was requested");
 				}
 				closeWithoutRelease();
@@ -275,7 +316,7 @@ public final class HeldLock implements AutoCloseable {
 			throw new LeaseLostException("lease %s of lock %s is gone".formatted(lease(), lock()));
 		}
 		synchronized (this) {
-			if (response.status() == ServiceResponse.OK && isHeld()) {
+			if (response.status() == ServiceResponse.OK && isValid()) {
 				this.requests.updateTtl(newTtl);
 			}
 			return applyRenewal(response);
@@ -306,7 +347,7 @@ public final class HeldLock implements AutoCloseable {
 		if (this.closed) {
 			throw new IllegalStateException("lease %s of lock %s was already released".formatted(lease(), lock()));
 		}
-		if (remaining().isZero() && this.loss != null) {
+		if (!isValid() && this.loss != null) {
 			throw new LeaseLostException(
 					"lease %s of lock %s is lost: %s".formatted(lease(), lock(), this.loss.detail()));
 		}
@@ -321,7 +362,7 @@ public final class HeldLock implements AutoCloseable {
 	 * @return whether the lock is held for another TTL
 	 */
 	synchronized boolean applyRenewal(ServiceResponse response) {
-		if (remaining().isZero()) {
+		if (!isValid()) {
 			// The lock is closed, or its loss may already have been reported, so it must
 			// not become held again.
 			return false;
@@ -389,14 +430,35 @@ public final class HeldLock implements AutoCloseable {
 	 * most. Without an answer, the client repeats the release in the background until the
 	 * lease has ended. If the thread is interrupted, this method returns early and keeps
 	 * the interrupt flag. A second call only waits for the same release.
+	 * <p>
+	 * Call this method by {@code try}-with-resources. In a {@code finally} block, its
+	 * exception would replace that of the work.
+	 * @throws LeaseLostException after the release, if the client knows that the lock was
+	 * lost before this call. Not thrown if {@link #isHeld()}, {@link #remaining()},
+	 * {@link #renew()}, {@link #extend} or an earlier call has reported the loss, nor
+	 * because the release fails
 	 */
 	@Override
 	public void close() {
+		LostLock unseen;
+		synchronized (this) {
+			unseen = unseenLoss();
+			this.isLossSeen |= unseen != null;
+		}
+		closeQuietly();
+		if (unseen != null) {
+			throw UnseenLoss.toException(unseen, "it was closed");
+		}
+	}
+
+	/** Closes the lock like {@link #close()}, but reports no loss. */
+	void closeQuietly() {
 		LeaseCalls.awaitRelease(startRelease(), "lease " + lease() + " of lock " + lock());
 	}
 
 	/**
-	 * Releases the lock like {@link #close()}, but without blocking.
+	 * Releases the lock like {@link #close()}, but without blocking, and without
+	 * reporting a loss.
 	 * @return a future that completes on a thread of the client when the lock service has
 	 * responded, or after 5 s. The future never fails, and cancelling it does not stop
 	 * the release
@@ -457,7 +519,7 @@ public final class HeldLock implements AutoCloseable {
 	 */
 	CompletableFuture<?> closeWithClient() {
 		synchronized (this) {
-			if (isHeld()) {
+			if (isValid()) {
 				markLost(Reason.CLIENT_CLOSED, "the client was closed");
 			}
 		}
@@ -468,13 +530,13 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Describes the lock by its name, lease id, fencing token and remaining time. Like
-	 * {@link #remaining()}, marks the lock as lost if the deadline has passed.
+	 * Describes the lock by its name, lease id, fencing token and remaining time. Marks
+	 * the lock as lost if the deadline has passed.
 	 */
 	@Override
 	public String toString() {
 		return "HeldLock[lock=%s, lease=%s, fencingToken=%d, remaining=%s]".formatted(lock(), lease(),
-				this.fencingToken, remaining());
+				this.fencingToken, timeLeft());
 	}
 
 }

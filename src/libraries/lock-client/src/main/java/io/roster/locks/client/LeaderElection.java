@@ -159,13 +159,17 @@ public final class LeaderElection implements AutoCloseable {
 		Leadership leadership = new Leadership(held);
 		this.failing = false;
 		boolean listenerStarted = false;
-		try (held) {
+		try {
 			if (!this.closed) {
 				log.info("Leads {} (token {})", this.lock, leadership.fencingToken());
 				this.current = leadership;
 				listenerStarted = serveTerm(leadership);
 				this.current = null;
 			}
+		}
+		finally {
+			// The listener has been told of a loss.
+			held.closeQuietly();
 		}
 		if (!listenerStarted) {
 			// Give another process a chance, since it may succeed where this one failed.

@@ -411,7 +411,7 @@ public final class LockClient implements AutoCloseable {
 	 * @return an unmodifiable copy, in no particular order
 	 */
 	public List<HeldLock> heldLocks() {
-		return registeredLocks().filter(HeldLock::isHeld).toList();
+		return registeredLocks().filter(HeldLock::isValid).toList();
 	}
 
 	private Stream<HeldLock> registeredLocks() {

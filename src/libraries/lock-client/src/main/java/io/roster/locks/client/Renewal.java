@@ -97,7 +97,7 @@ final class Renewal {
 		// Query the lock outside of this monitor, because a lock that expires here calls
 		// stop().
 		HeldLock held = getLockOrRelease();
-		Duration remaining = (held != null) ? held.remaining() : Duration.ZERO;
+		Duration remaining = (held != null) ? held.timeLeft() : Duration.ZERO;
 		synchronized (this) {
 			if (!this.stopped && !remaining.isZero()) {
 				this.cancelDeadline = this.deadlineTimer.schedule(remaining, this::watchDeadline);
@@ -120,7 +120,7 @@ final class Renewal {
 
 	private void renew() {
 		HeldLock held = getLockOrRelease();
-		if (held != null && held.isHeld()) {
+		if (held != null && held.isValid()) {
 			var unused = this.requests.tryRenew(held.fencingToken(), Runnable::run)
 				.whenComplete((response, failure) -> handleResult(held, response, failure));
 		}
@@ -134,7 +134,7 @@ final class Renewal {
 			scheduleRenewal(nextRenewalDelay(response.sentAt()));
 			return;
 		}
-		Duration remaining = held.remaining();
+		Duration remaining = held.timeLeft();
 		if (remaining.isZero()) {
 			return;
 		}

@@ -34,7 +34,14 @@ final class TaskLock extends AbstractSimpleLock {
 	 */
 	@Override
 	protected void doUnlock() {
-		this.held.close();
+		try {
+			this.held.close();
+		}
+		catch (LeaseLostException ex) {
+			// ShedLock lets a task outlast lockAtMostFor, and unlocks in a finally block,
+			// where this would replace the task's exception. The client has logged the
+			// loss.
+		}
 	}
 
 	/**

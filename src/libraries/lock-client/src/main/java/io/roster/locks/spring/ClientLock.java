@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import org.jspecify.annotations.Nullable;
@@ -198,6 +199,9 @@ final class ClientLock implements RosterLock {
 				// A leader initiator reports the revocation only after this call.
 				var unused = current.closeAsync();
 			}
+		}
+		catch (LeaseLostException ex) {
+			wasStillHeld = false;
 		}
 		finally {
 			this.localLock.unlock();

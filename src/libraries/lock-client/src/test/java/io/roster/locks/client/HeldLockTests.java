@@ -154,6 +154,59 @@ class HeldLockTests {
 	}
 
 	@Test
+	void closeReleasesTheLeaseAndThenReportsAnUnseenLossOnce() throws InterruptedException {
+		ScriptedReplica replica = replica(holds("7"), REVOKED, RELEASED);
+		LockClient client = client();
+		HeldLock held = client.acquire("a");
+		held.onLost(this.lost::add);
+		this.time.pass(TTL.dividedBy(3));
+		awaitLost(1);
+		assertThat(client.heldLocks()).isEmpty();
+		assertThat(held.toString()).contains("remaining=PT0S");
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::close)
+			.withMessageContainingAll("lock a", "host is replaced", "The work has run, and nothing was rolled back");
+		assertThat(count(replica, "DELETE")).isOne();
+		held.close();
+	}
+
+	@Test
+	void closeReportsADeadlineThatHasPassedDuringAPause() throws InterruptedException {
+		replica(holds("7"), RELEASED);
+		HeldLock held = client().acquire("a");
+		this.time.jump(TTL);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::close);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "isHeld", "remaining", "renew", "extend" })
+	void closeDoesNotReportALossThatTheHolderHasSeen(String method) throws InterruptedException {
+		ScriptedReplica replica = replica(holds("7"), GONE);
+		try (HeldLock held = client().acquire("a", AcquireOptions.defaults().withoutRenewal())) {
+			switch (method) {
+				case "renew" -> assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::renew);
+				case "extend" ->
+					assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> held.extend(TTL.plus(TTL)));
+				default -> {
+					this.time.jump(TTL);
+					assertThat(method.equals("isHeld") ? !held.isHeld() : held.remaining().isZero()).isTrue();
+				}
+			}
+		}
+		assertThat(count(replica, "DELETE")).isOne();
+	}
+
+	@Test
+	void aReleaseThatFailsIsNoLoss() throws InterruptedException {
+		replica(holds("7"), answers(403, "{\"title\":\"no\"}"));
+		HeldLock held = client().acquire("a");
+		held.onLost(this.lost::add);
+		held.close();
+		this.time.jump(TTL);
+		held.close();
+		assertThat(this.lost).isEmpty();
+	}
+
+	@Test
 	void isLostWhenTheServiceSaysThatItIsGone() throws InterruptedException {
 		replica(holds("7"), GONE);
 		HeldLock held = client().acquire("a");

@@ -65,7 +65,8 @@ final class JavaClient extends Client implements AutoCloseable {
 		work(wanted, holding);
 		holding.isHeld();
 		add(new Event.ReleaseSent(wanted.acquisition(), System.nanoTime()));
-		held.close();
+		// Unlike close(), this does not fail if the deadline has passed just now.
+		held.closeAsync().join();
 		add(new Event.ReleaseEnded(wanted.acquisition(), System.nanoTime()));
 	}
 

@@ -168,7 +168,7 @@ final class RegularClients implements AutoCloseable {
 	public void close() {
 		this.timer.shutdownNow();
 		this.checked.stop(0);
-		this.held.forEach(HeldLock::close);
+		this.held.forEach((lock) -> lock.closeAsync().join());
 		this.locks.close();
 	}
 

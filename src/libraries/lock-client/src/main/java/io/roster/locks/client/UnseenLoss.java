@@ -1,0 +1,33 @@
+package io.roster.locks.client;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Reports at the end of the work that a lock was lost, if its holder has not seen the
+ * loss. Intended for internal use by Roster.
+ */
+public final class UnseenLoss {
+
+	private UnseenLoss() {
+	}
+
+	/**
+	 * Checks a lock without calling the lock service. Unlike {@link HeldLock#isHeld()},
+	 * the check does not count as having seen the loss.
+	 * @param lock the lock, which has not been released yet
+	 * @param work the work that has ended, for the message
+	 * @return the exception to throw, or {@code null} unless the lock is lost and its
+	 * holder has not seen that
+	 */
+	public static @Nullable LeaseLostException find(HeldLock lock, Object work) {
+		LostLock loss = lock.unseenLoss();
+		return (loss != null) ? toException(loss, work + " ended") : null;
+	}
+
+	static LeaseLostException toException(LostLock loss, String end) {
+		return new LeaseLostException(("lock %s was lost before %s: %s. The work has run, and nothing was rolled back. "
+				+ "Another holder may have worked at the same time, so check the result before you repeat the work")
+			.formatted(loss.lock(), end, loss.detail()));
+	}
+
+}
