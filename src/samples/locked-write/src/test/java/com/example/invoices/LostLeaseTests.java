@@ -31,7 +31,7 @@ class LostLeaseTests {
 	}
 
 	@Test
-	void aLossAfterTheLastCheckThrowsNothing(@Autowired Newsletter newsletter, @Autowired Mailer mailer) {
+	void aReleaseAfterTheLastCheckThrowsNothing(@Autowired Newsletter newsletter, @Autowired Mailer mailer) {
 		Iterator<String> readers = Stream.of("Cy", "").filter((reader) -> {
 			if (reader.isEmpty()) {
 				CurrentLock.get().close();

@@ -168,7 +168,7 @@ class ReturnedFuturesTests {
 	}
 
 	@Test
-	void aCallSucceedsIfTheIsolationLevelCannotBeReadForAWarning() throws SQLException {
+	void anotherDatabaseIsNotAskedForItsIsolationLevel() throws SQLException {
 		try (Connection connection = DriverManager.getConnection("jdbc:h2:mem:")) {
 			ProxyFactory limitedDriver = new ProxyFactory(Connection.class, (MethodInterceptor) (call) -> {
 				if (call.getMethod().getName().equals("getTransactionIsolation")) {

@@ -26,7 +26,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,8 +33,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -65,7 +62,6 @@ import static org.awaitility.Awaitility.await;
  * Fenced methods in an application with two databases, under JTA and with a transaction
  * manager for each database. The ledger is in PostgreSQL, and the orders are in H2.
  */
-@ExtendWith(OutputCaptureExtension.class)
 class SeveralDatabasesTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
@@ -127,49 +123,59 @@ class SeveralDatabasesTests {
 		};
 		inTransaction("jta", call);
 		assertThat(isPaid(ledger)).isTrue();
+		assertThat(hasToken(orders)).isFalse();
 		acceptLaterHolder(ledger);
 		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> inTransaction("jta", call));
 	}
 
 	@Test
-	void underJtaAMethodGetsOneWarningAndNoOtherDatabaseIsEnlisted(CapturedOutput output) {
-		for (int i = 0; i < 2; i++) {
-			inTransaction("jta", () -> {
-				read(orders.xa);
-				bookings.warned(this.invoice);
-			});
-		}
-		assertThat(warnings(output, "warned")).singleElement()
-			.asString()
-			.contains("WARN", "JTA", "FencingGuard", "logging.level.io.roster.locks.fenced.jta=off");
-		assertThat(hasToken(orders)).isTrue();
-		assertThat(hasToken(ledger)).isFalse();
+	void underJtaAMethodIsRefusedUnlessItLeavesTheChoiceToItsCaller() {
+		assertThatIllegalStateException().isThrownBy(() -> inTransaction("jta", () -> {
+			read(orders.xa);
+			bookings.inCallersTransaction(this.invoice, () -> pay(ledger.xa));
+		}))
+			.withMessageContainingAll("Bookings.inCallersTransaction ", "JTA", "FencingGuard",
+					"callerChoosesDatabase = true");
+		assertThat(isPaid(ledger)).isFalse();
 	}
 
 	@Test
-	void aJtaTransactionThatSpringHasNotBegunGetsTheWarning(CapturedOutput output) throws Exception {
+	void aJtaTransactionThatSpringHasNotBegunIsRefused() throws Exception {
 		TransactionManager.transactionManager().begin();
 		try {
-			inTransaction("jta", () -> {
+			assertThatIllegalStateException().isThrownBy(() -> inTransaction("jta", () -> {
 				read(orders.xa);
 				bookings.joining(this.invoice);
-			});
+			})).withMessageContaining("runs in a JTA transaction");
 		}
 		finally {
 			TransactionManager.transactionManager().rollback();
 		}
-		assertThat(warnings(output, "joining")).singleElement().asString().contains("JTA");
 	}
 
 	@Test
-	void aLocalTransactionInsideOfJtaGetsNoWarning(CapturedOutput output) {
+	void aLocalTransactionInsideOfJtaNeedsNoDeclaration() {
 		inTransaction("jta", () -> {
 			read(orders.xa);
 			bookings.inLedger(this.invoice, () -> pay(ledger.local));
 		});
 		assertThat(hasToken(ledger)).isTrue();
 		assertThat(hasToken(orders)).isFalse();
-		assertThat(warnings(output, "inLedger")).isEmpty();
+	}
+
+	@Test
+	void underJtaAnUnfencedMethodIsRefusedOnlyInAnOlderSnapshot() {
+		Runnable call = () -> bookings.unfenced(this.invoice, () -> pay(ledger.xa));
+		inTransaction("jta", () -> {
+			read(ledger.xa);
+			call.run();
+		});
+		assertThatIllegalStateException().isThrownBy(() -> inTransaction("jta", () -> {
+			ledger.xa.execute("set transaction isolation level repeatable read");
+			read(ledger.xa);
+			call.run();
+		})).withMessageContaining("older than the lock");
+		assertThat(payments(ledger.local)).isOne();
 	}
 
 	@Test
@@ -353,10 +359,6 @@ class SeveralDatabasesTests {
 		new TransactionTemplate(manager(manager)).executeWithoutResult((status) -> work.run());
 	}
 
-	private static List<String> warnings(CapturedOutput output, String method) {
-		return output.getAll().lines().filter((line) -> line.contains("Bookings." + method + " ")).toList();
-	}
-
 	private static void read(JdbcTemplate database) {
 		database.queryForList("select invoice from payment");
 	}
@@ -460,14 +462,15 @@ class SeveralDatabasesTests {
 
 		private static final String NAME = "#{#invoice}";
 
-		@WithLock(value = NAME, fenced = true)
+		@WithLock(value = NAME, fenced = true, callerChoosesDatabase = true)
 		@Transactional("jta")
 		void underJta(String invoice, Runnable work) {
 			work.run();
 		}
 
-		@WithLock(value = NAME, fenced = true)
-		void warned(String invoice) {
+		@WithLock(NAME)
+		void unfenced(String invoice, Runnable work) {
+			work.run();
 		}
 
 		@WithLock(value = NAME, fenced = true)

@@ -111,6 +111,24 @@ class Shop {
 			return 0;
 		}
 
+		@WithLock(NAME)
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		long inNewTransaction(String id, Function<HeldLock, Long> work) {
+			return work.apply(CurrentLock.get());
+		}
+
+		@WithLock(NAME)
+		@Transactional(propagation = Propagation.NOT_SUPPORTED)
+		long outsideOfTransactions(String id, Function<HeldLock, Long> work) {
+			return work.apply(CurrentLock.get());
+		}
+
+		@WithLock(NAME)
+		@Transactional
+		CompletableFuture<Long> outlastingItsTransaction(String id, Function<HeldLock, CompletableFuture<Long>> work) {
+			return work.apply(CurrentLock.get());
+		}
+
 		@WithLock(value = NAME, fenced = true)
 		void fencedWithoutTransaction(String id) {
 		}

@@ -7,19 +7,16 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.sql.DataSource;
 
 import io.roster.fencing.FencingGuard;
+import io.roster.fencing.StaleTokenException;
 import io.roster.locks.spring.WithLock;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.logging.LogLevel;
-import org.springframework.boot.logging.LoggingSystem;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
@@ -37,12 +34,11 @@ import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-/** A fenced method gets one warning if its transaction chooses the database lazily. */
-@ExtendWith(OutputCaptureExtension.class)
+/** Locked methods whose transaction chooses the database at its first statement. */
 class TenantRoutingTests {
-
-	private static final String LOGGER = "io.roster.locks.fenced.routing";
 
 	private static final ThreadLocal<String> TENANT = new ThreadLocal<>();
 
@@ -70,52 +66,63 @@ class TenantRoutingTests {
 		application.close();
 	}
 
-	@Test
-	void aFencedMethodWithJpaGetsOneWarningAndItsRoutingNoFurtherCall(CapturedOutput output) {
-		assertThat(application.getBean(PlatformTransactionManager.class)).isInstanceOf(JpaTransactionManager.class);
-		payments.unfenced(() -> asAcme(() -> pay(1)));
-		int lookups = LOOKUPS.get();
-		asAcme(() -> payments.fenced(() -> pay(2)));
-		assertThat(LOOKUPS).hasValue(lookups + 1);
-		payments.fenced(() -> asAcme(() -> pay(3)));
-		assertThat(paid(ACME)).containsExactly(1, 2);
-		assertThat(paid(MAIN)).containsExactly(3);
-		assertThat(warnings(output, "unfenced")).isEmpty();
-		assertThat(warnings(output, "fenced")).singleElement()
-			.asString()
-			.contains("WARN", "Choose the tenant before the call", "logging.level." + LOGGER + "=off");
+	@BeforeEach
+	void deletePayments() {
+		List.of(MAIN, ACME).forEach((database) -> new JdbcTemplate(database).update("delete from payment"));
 	}
 
 	@Test
-	void onlyALazyProxyOverTheRoutingCausesTheWarning(CapturedOutput output) {
+	void aFencedMethodIsRefusedBeforeADatabaseIsChosen() {
+		assertThat(application.getBean(PlatformTransactionManager.class)).isInstanceOf(JpaTransactionManager.class);
+		int lookups = LOOKUPS.get();
+		assertThatIllegalStateException().isThrownBy(() -> payments.fenced(() -> asAcme(() -> pay(1))))
+			.withMessageContainingAll("Payments.fenced ", "Choose the tenant before the call",
+					"callerChoosesDatabase = true");
+		assertThat(LOOKUPS).hasValue(lookups);
+		assertThat(paid(MAIN)).isEmpty();
+		assertThat(paid(ACME)).isEmpty();
+	}
+
+	@Test
+	void aMethodThatLeavesTheChoiceToItsCallerIsFencedInTheTenantsDatabase() {
+		asAcme(() -> payments.declared(() -> pay(1)));
+		new JdbcTemplate(ACME).update("update roster_fencing_token set last_token = ? where resource = 'declared'",
+				Long.MAX_VALUE);
+		assertThatExceptionOfType(StaleTokenException.class)
+			.isThrownBy(() -> asAcme(() -> payments.declared(() -> pay(2))));
+		assertThat(paid(ACME)).containsExactly(1);
+	}
+
+	@Test
+	void aTransactionThatHasAlreadyChosenItsDatabaseNeedsNoDeclaration() {
+		application.getBean(TransactionTemplate.class).executeWithoutResult((status) -> {
+			asAcme(() -> pay(1));
+			payments.fenced(() -> pay(2));
+		});
+		assertThat(paid(ACME)).containsExactly(1, 2);
+	}
+
+	@Test
+	void anUnfencedMethodChoosesItsTenantAlsoInTheCallersTransaction() {
+		payments.unfenced(() -> asAcme(() -> pay(1)));
+		application.getBean(TransactionTemplate.class)
+			.executeWithoutResult((status) -> payments.unfenced(() -> asAcme(() -> pay(2))));
+		assertThat(paid(ACME)).containsExactly(1, 2);
+	}
+
+	@Test
+	void onlyALazyProxyOverTheRoutingIsRefused() {
 		joinTransactionOf(routing(MAIN));
 		joinTransactionOf(new LazyConnectionDataSourceProxy(MAIN));
 		joinTransactionOf(routing(new LazyConnectionDataSourceProxy(MAIN)));
-		assertThat(warnings(output, "joining")).isEmpty();
-		joinTransactionOf(new LazyConnectionDataSourceProxy(routing(MAIN)));
-		assertThat(warnings(output, "joining")).hasSize(1);
-	}
-
-	@Test
-	void theLoggerSwitchesTheWarningOff(CapturedOutput output) {
-		LoggingSystem logging = application.getBean(LoggingSystem.class);
-		logging.setLogLevel(LOGGER, LogLevel.OFF);
-		try {
-			payments.silenced();
-		}
-		finally {
-			logging.setLogLevel(LOGGER, null);
-		}
-		assertThat(warnings(output, "silenced")).isEmpty();
+		assertThatIllegalStateException()
+			.isThrownBy(() -> joinTransactionOf(new LazyConnectionDataSourceProxy(routing(MAIN))))
+			.withMessageContaining("callerChoosesDatabase");
 	}
 
 	private void joinTransactionOf(DataSource database) {
 		new TransactionTemplate(new JdbcTransactionManager(database))
 			.executeWithoutResult((status) -> payments.joining());
-	}
-
-	private static List<String> warnings(CapturedOutput output, String method) {
-		return output.getAll().lines().filter((line) -> line.contains("Payments." + method + " ")).toList();
 	}
 
 	private static void asAcme(Runnable work) {
@@ -189,9 +196,10 @@ class TenantRoutingTests {
 		void joining() {
 		}
 
-		@WithLock(value = "payments", fenced = true)
+		@WithLock(value = "declared", fenced = true, callerChoosesDatabase = true)
 		@Transactional
-		void silenced() {
+		void declared(Runnable work) {
+			work.run();
 		}
 
 	}

@@ -5,8 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.Function;
 
+import javax.sql.DataSource;
+
+import com.zaxxer.hikari.HikariDataSource;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
@@ -14,16 +18,15 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.dao.ConcurrencyFailureException;
 import org.springframework.dao.DataAccessException;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
+import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.EntityManagerHolder;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.TransactionDefinition;
@@ -40,7 +43,6 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  */
 @Tag("slow")
 @SuppressWarnings("NullAway.Init") // The test starts the shop for its database.
-@ExtendWith(OutputCaptureExtension.class)
 class TransactionMatrixTests {
 
 	private static final String TOO_OLD = "older than the lock";
@@ -53,7 +55,7 @@ class TransactionMatrixTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "POSTGRESQL", "MYSQL", "MARIADB" })
-	void noUpdateIsLostInSilence(Database.Product product, CapturedOutput output) throws IOException {
+	void noUpdateIsLostInSilence(Database.Product product) throws IOException {
 		this.snapshotByDefault = product != Database.Product.POSTGRESQL;
 		try (Database database = new Database(product);
 				ConfigurableApplicationContext started = Shop.run("roster.test.embedded=true",
@@ -66,10 +68,9 @@ class TransactionMatrixTests {
 			SoftAssertions all = new SoftAssertions();
 			cells().forEach((cell) -> all.assertThatCode(() -> check(cell)).as("%s", cell).doesNotThrowAnyException());
 			all.assertAll();
-			assertThat(output.getAll()
-				.lines()
-				.filter((line) -> line.contains("Methods.transactional runs in a transaction")))
-				.hasSize(this.snapshotByDefault ? 1 : 0);
+			aMethodThatLeavesTheOldTransactionRuns();
+			aReadOnlyCallerIsNotRefused();
+			theIsolationOfThePoolOrTheServerCounts(database);
 			aViewKeepsItsEntitiesAndTheirChanges();
 			aChangeOfAnOldEntityIsRefused();
 			if (product == Database.Product.MARIADB) {
@@ -117,20 +118,19 @@ class TransactionMatrixTests {
 			addUnderLock(cell, id);
 		}));
 		boolean fenced = cell.transaction() == Transaction.FENCED;
-		boolean declared = cell.caller() == Caller.REPEATABLE_READ;
-		boolean oldSnapshot = cell.event() == Event.READ_BEFORE_OTHER_HOLDER
-				&& (declared || (cell.caller() == Caller.TRANSACTION && this.snapshotByDefault));
+		boolean hasSnapshots = cell.caller() == Caller.REPEATABLE_READ
+				|| (cell.caller() == Caller.TRANSACTION && this.snapshotByDefault);
+		boolean oldSnapshot = hasSnapshots && cell.event() == Event.READ_BEFORE_OTHER_HOLDER;
 		if (cell.event() == Event.LOCK_LOST) {
 			assertThat(failure).isInstanceOf(LeaseLostException.class);
 		}
-		else if (fenced ? oldSnapshot : (declared && cell.event() != Event.NONE)) {
+		else if (fenced ? oldSnapshot : (hasSnapshots && cell.event() != Event.NONE)) {
 			assertThat(failure).hasMessageContaining(TOO_OLD);
 		}
 		else {
 			assertThat(failure).isNull();
 		}
-		// An old snapshot that is neither fenced nor declared gets only the warning.
-		assertThat(Shop.total(this.shop, id)).isEqualTo((failure != null || oldSnapshot) ? 1 : 2);
+		assertThat(Shop.total(this.shop, id)).isEqualTo((failure != null) ? 1 : 2);
 		assertThat(this.shop.getBean(LockClient.class).heldLocks()).isEmpty();
 	}
 
@@ -149,6 +149,67 @@ class TransactionMatrixTests {
 			case FENCED -> this.methods.fenced(id, work);
 			case INSIDE -> this.methods.plain(id, (lock) -> transactions().execute((status) -> work.apply(lock)));
 		};
+	}
+
+	private void aMethodThatLeavesTheOldTransactionRuns() {
+		String id = newCounter();
+		as(Caller.TRANSACTION, () -> {
+			Shop.total(this.shop, id);
+			addAsOtherHolder(id);
+			this.methods.inNewTransaction(id, (lock) -> Shop.add(this.shop, id));
+			this.methods.outsideOfTransactions(id, (lock) -> Shop.add(this.shop, id));
+		});
+		assertThat(Shop.total(this.shop, id)).isEqualTo(3);
+	}
+
+	private void aReadOnlyCallerIsNotRefused() {
+		String id = newCounter();
+		TransactionTemplate reading = transactions();
+		reading.setReadOnly(true);
+		Long sum = reading.execute(
+				(status) -> Shop.total(this.shop, id) + this.methods.plain(id, (lock) -> Shop.total(this.shop, id)));
+		assertThat(sum).isZero();
+	}
+
+	private void theIsolationOfThePoolOrTheServerCounts(Database database) {
+		assertThat(readAndAdd(database, (pool) -> pool.setTransactionIsolation("TRANSACTION_READ_COMMITTED")))
+			.isEqualTo("2");
+		assertThat(readAndAdd(database, (pool) -> pool.setTransactionIsolation("TRANSACTION_REPEATABLE_READ")))
+			.contains(TOO_OLD);
+		if (this.snapshotByDefault) {
+			String setting = " transaction isolation level read committed";
+			assertThat(readAndAdd(database, (pool) -> pool.setConnectionInitSql("set session" + setting)))
+				.isEqualTo("2");
+			jdbc().execute("set global" + setting);
+			assertThat(readAndAdd(database, (pool) -> pool.setPoolName("plain"))).isEqualTo("2");
+			jdbc().execute("set global transaction isolation level repeatable read");
+		}
+	}
+
+	/**
+	 * Returns the total, or the message of the refusal. The connection is lazy, and the
+	 * transaction manager is not a bean.
+	 */
+	private String readAndAdd(Database database, Consumer<HikariDataSource> settings) {
+		String id = newCounter();
+		try (HikariDataSource pool = new HikariDataSource()) {
+			pool.setJdbcUrl(database.url());
+			pool.setMaximumPoolSize(1);
+			settings.accept(pool);
+			DataSource lazy = new LazyConnectionDataSourceProxy(pool);
+			JdbcTemplate jdbc = new JdbcTemplate(lazy);
+			String query = "select total from counter where id = ?";
+			new TransactionTemplate(new JdbcTransactionManager(lazy)).executeWithoutResult((status) -> {
+				jdbc.queryForList(query, id);
+				addAsOtherHolder(id);
+				this.methods.plain(id, (lock) -> (long) jdbc.update("update counter set total = ? + 1 where id = ?",
+						jdbc.queryForObject(query, Long.class, id), id));
+			});
+			return Long.toString(Shop.total(this.shop, id));
+		}
+		catch (IllegalStateException ex) {
+			return ex.toString();
+		}
 	}
 
 	private void aViewKeepsItsEntitiesAndTheirChanges() {

@@ -54,8 +54,11 @@ import org.springframework.jdbc.core.JdbcTemplate;
 import org.springframework.jdbc.datasource.DataSourceTransactionManager;
 import org.springframework.jdbc.datasource.DriverManagerDataSource;
 import org.springframework.r2dbc.connection.R2dbcTransactionManager;
+import org.springframework.test.util.ReflectionTestUtils;
 import org.springframework.transaction.reactive.TransactionalOperator;
 import org.springframework.transaction.support.TransactionCallback;
+import org.springframework.transaction.support.TransactionSynchronization;
+import org.springframework.transaction.support.TransactionSynchronizationManager;
 import org.springframework.transaction.support.TransactionTemplate;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -209,6 +212,88 @@ class WithLockTests {
 			return add(one);
 		}).block(BOUND)).isInstanceOf(LeaseLostException.class);
 		assertThat(total()).isZero();
+	}
+
+	@ParameterizedTest
+	@EnumSource
+	void aLossThatTheWorkHasNotSeenFailsTheCall(Kind kind) {
+		assertThatThrownBy(() -> kind.call(one, this.id, (lock) -> loseUnseen(lock) + add(one)).block(BOUND))
+			.isInstanceOf(LeaseLostException.class)
+			.hasMessageContainingAll("counter-" + this.id,
+					kind.hasTransaction() ? "does not commit" : "The work has run, and nothing was rolled back");
+		assertThat(total()).isEqualTo(kind.hasTransaction() ? 0 : 1);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "PLAIN", "FUTURE", "MONO", "SUSPENDING" })
+	void aLossReplacesNeitherAnExceptionNorTheResultOfWorkThatHasSeenIt(Kind kind) {
+		assertThat(kind.call(one, this.id, (lock) -> loseUnseen(lock) + (lock.isHeld() ? 1 : 2)).block(BOUND))
+			.isEqualTo(2);
+		assertThatThrownBy(() -> kind.call(one, this.id, (lock) -> 1 / loseUnseen(lock)).block(BOUND))
+			.isInstanceOf(ArithmeticException.class);
+	}
+
+	@ParameterizedTest
+	@EnumSource(names = { "TRANSACTIONAL", "ASYNC", "IN_CALLERS_TRANSACTION" })
+	void aLossAfterTheCommitOfTheMethodsTransactionFailsNothing(Kind kind) {
+		assertThat(kind.call(one, this.id, (lock) -> {
+			afterCommit(() -> loseUnseen(lock));
+			return add(one);
+		}).block(BOUND)).isOne();
+		assertThat(total()).isOne();
+	}
+
+	@Test
+	void aCommitDoesNotCoverTheWorkThatFollowsIt() {
+		TransactionTemplate transaction = one.getBean(TransactionTemplate.class);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> methods(one).plain(this.id, (lock) -> {
+			transaction.executeWithoutResult((status) -> add(one));
+			return loseUnseen(lock);
+		})).withMessageContainingAll("Methods.plain", "nothing was rolled back");
+
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> transaction.executeWithoutResult(
+				(status) -> afterCommit(() -> methods(one).plain(this.id, WithLockTests::loseUnseen))));
+
+		CompletableFuture<Long> start = new CompletableFuture<>();
+		CompletableFuture<Long> result = methods(one).outlastingItsTransaction(this.id,
+				(lock) -> start.thenApply((nothing) -> loseUnseen(lock)));
+		start.complete(0L);
+		assertThat(result).failsWithin(BOUND).withThrowableThat().withCauseInstanceOf(LeaseLostException.class);
+	}
+
+	@Test
+	void aNestedCallDoesNotRunIfTheLockWasLostBeforeItsTurn() {
+		methods(one).plain(this.id, (lock) -> {
+			CompletableFuture<Long> work = new CompletableFuture<>();
+			CompletableFuture<Long> first = methods(one).future(this.id, (same) -> Mono.fromFuture(work));
+			CompletableFuture<Long> second = methods(one).mono(this.id, (same) -> Mono.just(add(one))).toFuture();
+			work.complete(loseUnseen(lock));
+			assertThat(List.of(first, second)).allSatisfy((call) -> assertThat(call).failsWithin(BOUND)
+				.withThrowableThat()
+				.withCauseInstanceOf(LeaseLostException.class));
+			return 0L;
+		});
+		assertThat(total()).isZero();
+	}
+
+	/** Returns 0 once the client knows of the loss. The lock itself is not asked. */
+	private static long loseUnseen(HeldLock lock) {
+		endBehindItsBack(lock);
+		// The next renewal in the background would take seconds.
+		ReflectionTestUtils.invokeMethod(lock, "verifyLease");
+		await().atMost(BOUND).pollInterval(Duration.ofMillis(10)).until(() -> !locks(one).heldLocks().contains(lock));
+		return 0;
+	}
+
+	private static void afterCommit(Runnable work) {
+		TransactionSynchronizationManager.registerSynchronization(new TransactionSynchronization() {
+
+			@Override
+			public void afterCommit() {
+				work.run();
+			}
+
+		});
 	}
 
 	/** The holder does not know yet of its loss, as after a pause. */
@@ -561,7 +646,8 @@ class WithLockTests {
 
 	static void endBehindItsBack(ConfigurableApplicationContext shop, HeldLock lock) {
 		String service = shop.getEnvironment().getRequiredProperty("roster.locks.client.urls");
-		URI lease = URI.create(service + "/api/v1/locks/" + lock.lock() + "/leases/" + lock.lease());
+		String leases = (lock.locks().size() > 1) ? "multi-locks/" : "locks/" + lock.lock() + "/leases/";
+		URI lease = URI.create(service + "/api/v1/" + leases + lock.lease());
 		assertThat(HttpClient.newHttpClient()
 			.sendAsync(HttpRequest.newBuilder(lease).DELETE().build(), HttpResponse.BodyHandlers.ofString())
 			.join()

@@ -23,10 +23,12 @@ import org.springframework.aot.hint.annotation.Reflective;
  * The client renews the lock until all of the work has completed: the method, its
  * transaction, the caller's transaction, and any returned {@code CompletableFuture},
  * {@code Mono} or {@code Flux}. A transaction whose lock has been lost does not commit.
- * Methods that return a publisher and suspending functions run on subscription, and do
- * not block a thread while they wait for the lock. Any other work in the result, such as
- * a {@code Callable} or a {@code CommandLineRunner}, would run without the lock, so the
- * start fails: see {@link #returnsUnlockedWork()}.
+ * Work outside of a transaction ends with a {@code LeaseLostException} instead, unless it
+ * has seen the loss through its {@code HeldLock}. Methods that return a publisher and
+ * suspending functions run on subscription, and do not block a thread while they wait for
+ * the lock. Any other work in the result, such as a {@code Callable} or a
+ * {@code CommandLineRunner}, would run without the lock, so the start fails: see
+ * {@link #returnsUnlockedWork()}.
  * <p>
  * If the caller cancels, the lock lasts until the method's coroutine or future has ended.
  * A cancelled publisher does not report the end of its work, so its lock is released even
@@ -87,6 +89,16 @@ public @interface WithLock {
 	 * @return whether to check the fencing token
 	 */
 	boolean fenced() default false;
+
+	/**
+	 * Declares that the database of a {@link #fenced()} method is settled before the
+	 * call. With a {@code LazyConnectionDataSourceProxy} over a routing data source, the
+	 * caller has chosen the tenant. With JTA, the caller's transaction has already used,
+	 * through Spring JDBC, each database in which the method writes. Roster cannot
+	 * observe either, so such a call fails without this declaration.
+	 * @return whether the method leaves the choice of the database to its caller
+	 */
+	boolean callerChoosesDatabase() default false;
 
 	/**
 	 * The minimum time to keep the lock after it is granted, even if the work completes

@@ -227,6 +227,7 @@ public final class LockInterceptor implements MethodInterceptor {
 				continuesAsynchronously = true;
 				return endCallOnCompletion(stage, call);
 			}
+			call.requireNoUnseenLoss();
 			return result;
 		}
 		finally {
@@ -266,16 +267,25 @@ public final class LockInterceptor implements MethodInterceptor {
 	 */
 	private static CompletableFuture<?> endCallOnCompletion(CompletionStage<?> work, LockedCall call) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-		CompletionStage<?> unused = work.handle((value, failure) -> call.end().thenRun(() -> {
-			Throwable problem = (failure != null) ? failure : call.method.returnedWork().findFailure(value);
-			if (problem != null) {
-				result.completeExceptionally(problem);
-			}
-			else {
-				result.complete(value);
-			}
-		}));
+		CompletionStage<?> unused = work.handle((value, failure) -> {
+			Throwable problem = (failure != null) ? failure : findFailure(call, value);
+			return call.end().thenRun(() -> {
+				if (problem != null) {
+					result.completeExceptionally(problem);
+				}
+				else {
+					result.complete(value);
+				}
+			});
+		});
+		// Work that has not ended yet continues outside of the method's transaction.
+		call.setCheckedAtCommit(false);
 		return result;
+	}
+
+	private static @Nullable Throwable findFailure(LockedCall call, @Nullable Object value) {
+		Throwable unlockedWork = call.method.returnedWork().findFailure(value);
+		return (unlockedWork != null) ? unlockedWork : call.findUnseenLoss();
 	}
 
 }

@@ -22,9 +22,11 @@ import io.micrometer.observation.ObservationRegistry;
 import io.roster.locks.Mode;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.client.LockUnavailableException;
+import io.roster.locks.client.UnseenLoss;
 import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.method.LockedMethod;
 import io.roster.locks.spring.withlock.task.Occurrence;
@@ -85,6 +87,9 @@ public final class LockedCall {
 	private String owner;
 
 	private volatile long grantNumber;
+
+	/** Whether the work is in a transaction that checks the locks before it commits. */
+	private volatile boolean isCheckedAtCommit;
 
 	private CompletableFuture<Optional<HeldLock>> acquisition = CompletableFuture.completedFuture(Optional.empty());
 
@@ -194,8 +199,11 @@ public final class LockedCall {
 			}
 			if (!mayRun) {
 				onNotGranted(options.maxWait());
+				return false;
 			}
-			return mayRun;
+			// A lock may have been lost while earlier calls had their turn.
+			queuesToJoin.forEach((queue) -> queue.countedLock.requireHeld(this.method + " does not run"));
+			return true;
 		});
 	}
 
@@ -429,6 +437,36 @@ public final class LockedCall {
 	CallQueue retainForTransaction(CountedLock hold) {
 		hold.retain();
 		return new CallQueue(hold, this.ended);
+	}
+
+	void setCheckedAtCommit(boolean isCheckedAtCommit) {
+		this.isCheckedAtCommit = isCheckedAtCommit;
+	}
+
+	/**
+	 * Checks the locks after the work has succeeded, and before {@link #end()}. Work in a
+	 * transaction is left to the commit, which may be past or still to come.
+	 * @return the exception for a lost lock whose loss the work has not seen, if any
+	 */
+	@Nullable LeaseLostException findUnseenLoss() {
+		if (this.isCheckedAtCommit) {
+			return null;
+		}
+		for (CallQueue queue : this.locks.values()) {
+			LeaseLostException loss = UnseenLoss.find(queue.countedLock.lock, this.method);
+			if (loss != null) {
+				return loss;
+			}
+		}
+		return null;
+	}
+
+	/** Throws the exception of {@link #findUnseenLoss()}, if any. */
+	void requireNoUnseenLoss() {
+		LeaseLostException loss = findUnseenLoss();
+		if (loss != null) {
+			throw loss;
+		}
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.roster.locks.spring.withlock;
 
-import java.sql.Connection;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -44,11 +43,13 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 	 */
 	private long lastGrantBeforeStart;
 
-	/**
-	 * Whether this transaction is writable and declares {@code REPEATABLE_READ}
-	 * isolation.
-	 */
-	private boolean writesOnSnapshot;
+	private final boolean isDeclaredReadOnly = TransactionSynchronizationManager.isCurrentTransactionReadOnly();
+
+	private final @Nullable Integer declaredIsolation = TransactionSynchronizationManager
+		.getCurrentTransactionIsolationLevel();
+
+	/** Whether the last check of the locks before the commit is past. */
+	private boolean isCompleting;
 
 	/** Unknown unless a transaction manager that is a bean has begun this transaction. */
 	private @Nullable TransactionTraits traits;
@@ -87,18 +88,14 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 	}
 
 	/**
-	 * Records the state at the start of the transaction: its traits, the sequence number
-	 * of the latest grant, and whether the transaction writes with
-	 * {@code REPEATABLE_READ} isolation.
+	 * Records the state at the start of the transaction: its traits, and the sequence
+	 * number of the latest grant.
 	 */
 	void recordStart(TransactionTraits traits) {
 		this.traits = traits;
 		if (OPEN_TRANSACTIONS.get().size() > 1) {
 			this.enclosingMethod = TransactionTraits.statusOfTransactionalMethod().orElse(null);
 		}
-		Integer isolation = TransactionSynchronizationManager.getCurrentTransactionIsolationLevel();
-		this.writesOnSnapshot = !traits.isReadOnly() && isolation != null
-				&& isolation == Connection.TRANSACTION_REPEATABLE_READ;
 		this.lastGrantBeforeStart = CountedLock.GRANT_COUNTER.get();
 	}
 
@@ -118,8 +115,7 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 	 * Makes each transaction in which the call can write retain the call's locks. These
 	 * are the current transaction and the enclosing transactions of other transaction
 	 * managers. For a fenced method, also checks the fencing tokens if there is a current
-	 * transaction. For any other method, {@link #retainLocks} may reject an outdated
-	 * snapshot.
+	 * transaction. For any other method, rejects a snapshot that may be outdated.
 	 */
 	static void enlistCall(LockedCall call) {
 		OpenTransaction current = TransactionHolds.isInTransaction() ? current() : null;
@@ -132,6 +128,7 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 					.values()
 					.stream()
 					.anyMatch((hold) -> hold.grantNumber > open.lastGrantBeforeStart);
+				open.rejectOldSnapshot(call, open.equals(current), bound);
 				open.retainLocks(call);
 			}
 		}
@@ -142,10 +139,28 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 		}
 	}
 
-	private void retainLocks(LockedCall call) {
+	private void rejectOldSnapshot(LockedCall call, boolean isCurrent, Collection<Object> bound) {
 		boolean beganBeforeGrant = call.grantNumber() > this.lastGrantBeforeStart;
-		if (TransactionHolds.HAS_JDBC && !call.method.isFenced() && beganBeforeGrant) {
-			UnfencedSnapshots.check(this.resources, this.writesOnSnapshot, call.method);
+		boolean canWrite = !this.isDeclaredReadOnly && !this.isCompleting;
+		if (!TransactionHolds.HAS_JDBC || call.method.isFenced() || !beganBeforeGrant || !canWrite) {
+			return;
+		}
+		// A JTA transaction binds each connection only at its first use.
+		boolean bindsLate = isCurrent && this.traits != null && this.traits.isJta();
+		for (Object resource : bound) {
+			if (this.resources.contains(resource) || (bindsLate && !isOwned(resource))) {
+				UnfencedSnapshots.check(resource, this.declaredIsolation, call.method);
+			}
+		}
+	}
+
+	private static boolean isOwned(Object resource) {
+		return OPEN_TRANSACTIONS.get().stream().anyMatch((open) -> open.resources.contains(resource));
+	}
+
+	private void retainLocks(LockedCall call) {
+		if (!this.isCompleting) {
+			call.setCheckedAtCommit(true);
 		}
 		for (Map.Entry<String, CountedLock> entry : call.getSortedLocks().entrySet()) {
 			this.retainedLocks.computeIfAbsent(entry.getKey(), (name) -> call.retainForTransaction(entry.getValue()));
@@ -255,6 +270,7 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 	 */
 	@Override
 	public void beforeCompletion() {
+		this.isCompleting = true;
 		this.resources.clear();
 		this.retainedLocks.forEach((name, queue) -> queue.countedLock.fencedBy.remove(name, this));
 	}

@@ -68,7 +68,7 @@ final class ReactiveCalls {
 			return Mono.fromFuture(call.begin(caller, transactionLocks), true);
 		});
 		return granted.filter((mayRun) -> mayRun)
-			.flatMapMany((mayRun) -> proceed(call, invocation)
+			.flatMapMany((mayRun) -> proceed(call, invocation).concatWith(Mono.fromRunnable(call::requireNoUnseenLoss))
 				.contextWrite(Context.of(LockedCall.class, call, HeldLock.class, call.firstLock())));
 	}
 

@@ -38,6 +38,7 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 			ReactiveTransactionHolds synchronization = findRegistered(transaction)
 				.orElseGet(ReactiveTransactionHolds::new);
 			transaction.registerSynchronization(synchronization);
+			call.setCheckedAtCommit(true);
 			for (Map.Entry<String, CountedLock> entry : call.getSortedLocks().entrySet()) {
 				synchronization.retainedLocks.computeIfAbsent(entry.getKey(),
 						(name) -> call.retainForTransaction(entry.getValue()));

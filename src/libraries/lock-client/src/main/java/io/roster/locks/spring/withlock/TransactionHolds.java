@@ -60,9 +60,9 @@ final class TransactionHolds implements MethodInterceptor {
 	 * method. For a reactive method, this happens on subscription. For any other method,
 	 * also checks the fencing tokens if requested, clears the MyBatis caches after a new
 	 * grant, and checks Hibernate entities that were loaded before the lock, which may
-	 * refresh them. A transaction whose snapshot may be older than the lock can cause a
-	 * warning or an exception.
-	 * @throws IllegalStateException if the method is fenced and there is no transaction
+	 * refresh them.
+	 * @throws IllegalStateException if the method is fenced and there is no transaction,
+	 * or if the snapshot of a transaction may be older than the lock
 	 */
 	@Override
 	public @Nullable Object invoke(MethodInvocation invocation) throws Throwable {

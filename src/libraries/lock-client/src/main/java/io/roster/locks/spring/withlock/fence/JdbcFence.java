@@ -11,7 +11,6 @@ import javax.sql.DataSource;
 import io.roster.fencing.FencingGuard;
 import io.roster.fencing.dialect.Dialect;
 import io.roster.locks.spring.withlock.method.LockedMethod;
-import io.roster.locks.spring.withlock.method.Warnings;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
@@ -28,6 +27,9 @@ public final class JdbcFence {
 
 	private static final String SERIALIZATION_FAILURE = "40001";
 
+	private static final String JTA_REMEDY = "Remove fenced, and call FencingGuard in the method: "
+			+ "see \"With JTA\" in Roster's guide how-to/fencing.md";
+
 	private JdbcFence() {
 	}
 
@@ -38,13 +40,14 @@ public final class JdbcFence {
 	 * stores the token, which locks its row until the transaction ends.
 	 * @param beganBeforeGrant whether a transaction began before the lock was granted, in
 	 * which case an outdated snapshot is also rejected
-	 * @throws IllegalStateException if there is no transactional JDBC connection
+	 * @throws IllegalStateException if there is no transactional JDBC connection, or if
+	 * the method may write in a database that is not known yet
 	 */
 	public static void check(FencedTransaction current, String lock, long token, LockedMethod method,
 			boolean beganBeforeGrant) {
 		List<DataSource> databases = findDatabases(current);
-		if (!databases.isEmpty()) {
-			Warnings.check(() -> JtaWarning.logOnceIfUnderJta(current, method));
+		if (!databases.isEmpty() && !method.callerChoosesDatabase()) {
+			requireKnownDatabases(current, databases, lock, method);
 		}
 		List<DataSource> checked = new ArrayList<>();
 		List<DataSource> readOnly = new ArrayList<>();
@@ -52,7 +55,7 @@ public final class JdbcFence {
 			if (databases.size() > 1 && ask(database, lock, JdbcFence::reportsReadOnly)) {
 				readOnly.add(database);
 			}
-			else if (check(current, database, lock, token, method, beganBeforeGrant)) {
+			else if (check(current, database, lock, token, beganBeforeGrant)) {
 				checked.add(database);
 			}
 		}
@@ -63,16 +66,35 @@ public final class JdbcFence {
 			}
 			DataSource rowOwner = findSameTable(database, checked, lock, token);
 			if (rowOwner != null) {
-				checkAtCommit(current, rowOwner, database, lock, token, method);
+				checkAtCommit(current, rowOwner, database, lock, token);
 			}
-			else if (check(current, database, lock, token, method, beganBeforeGrant)) {
+			else if (check(current, database, lock, token, beganBeforeGrant)) {
 				checked.add(database);
 			}
 		}
 		if (checked.isEmpty()) {
 			throw new IllegalStateException(("lock %s is fenced, and its transaction has no JDBC connection. "
 					+ "With JTA, Roster cannot know in which database %s writes. %s")
-				.formatted(lock, method, JtaWarning.REMEDY));
+				.formatted(lock, method, JTA_REMEDY));
+		}
+	}
+
+	/** Where the method will write cannot be observed before it runs. */
+	private static void requireKnownDatabases(FencedTransaction current, List<DataSource> databases, String lock,
+			LockedMethod method) {
+		if (current.isJta()) {
+			throw new IllegalStateException(("%s is fenced, and runs in a JTA transaction. The token could be checked "
+					+ "only in the databases that the caller has already used. %s. If the method writes only in "
+					+ "those databases, set callerChoosesDatabase = true instead")
+				.formatted(method, JTA_REMEDY));
+		}
+		for (DataSource database : databases) {
+			if (ask(database, lock, (connection) -> LazyConnections.isUnrouted(database, connection))) {
+				throw new IllegalStateException(method + " is fenced, and its transaction has a "
+						+ "LazyConnectionDataSourceProxy over an AbstractRoutingDataSource. The check of the token "
+						+ "would choose the database before the method runs. Choose the tenant before the call, "
+						+ "and set callerChoosesDatabase = true in @WithLock");
+			}
 		}
 	}
 
@@ -116,11 +138,11 @@ public final class JdbcFence {
 	 * or the database has aborted it.
 	 */
 	private static void checkAtCommit(FencedTransaction current, DataSource rowOwner, DataSource database, String lock,
-			long token, LockedMethod method) {
+			long token) {
 		Object ownersHolder = holderOf(rowOwner);
 		current.checkBeforeCommit(holderOf(database), () -> {
 			boolean ownerIsOpen = TransactionSynchronizationManager.getResourceMap().containsValue(ownersHolder);
-			check(current, ownerIsOpen ? rowOwner : database, lock, token, method, false);
+			check(current, ownerIsOpen ? rowOwner : database, lock, token, false);
 		});
 	}
 
@@ -146,13 +168,12 @@ public final class JdbcFence {
 	 * auto-commit mode.
 	 */
 	private static boolean check(FencedTransaction current, DataSource database, String lock, long token,
-			LockedMethod method, boolean beganBeforeGrant) {
+			boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
 			if (connection.getAutoCommit()) {
 				return false;
 			}
-			Warnings.check(() -> RoutingWarning.logOnceIfRoutedLazily(database, method));
 			if (beganBeforeGrant) {
 				GUARD.requireCurrentSnapshot(connection, lock);
 			}

@@ -261,6 +261,10 @@ public final class LockedMethod {
 		return this.annotation.getBoolean("fenced");
 	}
 
+	public boolean callerChoosesDatabase() {
+		return this.annotation.getBoolean("callerChoosesDatabase");
+	}
+
 	/** Returns the names of the locks as declared, with placeholders and expressions. */
 	public List<String> declaredNames() {
 		return List.of(this.annotation.getStringArray("value"));
