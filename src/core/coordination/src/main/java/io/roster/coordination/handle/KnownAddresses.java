@@ -68,6 +68,10 @@ final class KnownAddresses implements Resolver {
 	 * Looks up the given hosts, which blocks until the system's resolver returns. A host
 	 * whose lookup fails keeps its known addresses if DNS is in trouble. Otherwise its
 	 * name is gone, and an attempt at its old address would only time out.
+	 * <p>
+	 * A refused query fails as quickly as one for an unknown name, and some hosts may be
+	 * in {@code /etc/hosts}. So DNS counts as working only while a majority of the hosts
+	 * has a name. Such a majority includes a member of every quorum.
 	 */
 	void refresh(List<String> hosts) {
 		long start = this.ticker.getAsLong();
@@ -82,7 +86,9 @@ final class KnownAddresses implements Resolver {
 			}
 		}
 		long now = this.ticker.getAsLong();
-		if (failed.containsAll(hosts) || now - start > SLOW.toNanos()) {
+		long resolved = hosts.stream().filter((host) -> !failed.contains(host)).count();
+		boolean majorityResolved = 2 * resolved > hosts.size();
+		if (!majorityResolved || now - start > SLOW.toNanos()) {
 			this.troubleEndsAt = now + TROUBLE.toNanos();
 		}
 		boolean isInTrouble = now - this.troubleEndsAt < 0;

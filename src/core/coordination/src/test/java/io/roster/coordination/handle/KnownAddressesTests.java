@@ -10,6 +10,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.apache.zookeeper.client.StaticHostProvider.Resolver;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -21,7 +23,7 @@ class KnownAddressesTests {
 
 	private static final String HOST = "zookeeper-0";
 
-	private static final String OTHER = "zookeeper-1";
+	private static final List<String> HOSTS = List.of(HOST, "zookeeper-1", "zookeeper-2");
 
 	private static final String FIRST = "127.0.0.1";
 
@@ -88,31 +90,39 @@ class KnownAddressesTests {
 
 	@Test
 	void aHostIsSkippedWhileDnsKnowsOnlyTheOthers() throws UnknownHostException {
-		refreshWhileOnlyAnotherHostResolves(Duration.ZERO);
+		refreshWhileOnlyTheOthersResolve(Duration.ZERO);
 		assertThatExceptionOfType(UnknownHostException.class).isThrownBy(this::address);
 		this.dns = answering(MOVED);
-		this.addresses.refresh(List.of(HOST, OTHER));
+		this.addresses.refresh(HOSTS);
 		assertThat(address()).isEqualTo(MOVED);
 	}
 
 	@Test
 	void aHostIsKeptAfterALostLookupAndWhileJavaRepeatsTheFailure() throws UnknownHostException {
-		refreshWhileOnlyAnotherHostResolves(Duration.ofSeconds(20));
+		refreshWhileOnlyTheOthersResolve(Duration.ofSeconds(20));
 		assertThat(address()).isEqualTo(FIRST);
 		this.now.addAndGet(Duration.ofSeconds(10).toNanos());
-		refreshWhileOnlyAnotherHostResolves(Duration.ZERO);
+		refreshWhileOnlyTheOthersResolve(Duration.ZERO);
 		assertThat(address()).isEqualTo(FIRST);
 	}
 
-	private void refreshWhileOnlyAnotherHostResolves(Duration failureAfter) {
+	@ParameterizedTest
+	@ValueSource(ints = { 2, 3 })
+	void aHostIsKeptWhileDnsRefusesQueriesAndAnotherHostIsInTheHostsFile(int members) throws UnknownHostException {
+		this.dns = (host) -> host.equals("zookeeper-1") ? InetAddress.getAllByName(MOVED) : FAILING.getAllByName(host);
+		this.addresses.refresh(HOSTS.subList(0, members));
+		assertThat(address()).isEqualTo(FIRST);
+	}
+
+	private void refreshWhileOnlyTheOthersResolve(Duration failureAfter) {
 		this.dns = (host) -> {
-			if (host.equals(OTHER)) {
+			if (!host.equals(HOST)) {
 				return InetAddress.getAllByName(FIRST);
 			}
 			this.now.addAndGet(failureAfter.toNanos());
 			throw new UnknownHostException(host);
 		};
-		this.addresses.refresh(List.of(HOST, OTHER));
+		this.addresses.refresh(HOSTS);
 	}
 
 	private String address() throws UnknownHostException {
