@@ -98,6 +98,14 @@ public enum AttemptOutcome {
 	}
 
 	/**
+	 * Returns whether the instance has certainly not processed the request.
+	 * @return {@code true} for {@link #REFUSED} and {@link #NOT_PROCESSED}
+	 */
+	public boolean isUnprocessed() {
+		return this.retryRule == RetryRule.ALWAYS;
+	}
+
+	/**
 	 * The condition under which a request is retried on another instance.
 	 */
 	enum RetryRule {

@@ -8,7 +8,7 @@ import org.springframework.cloud.client.loadbalancer.LoadBalancerProperties;
 
 /**
  * Decides from the exchanges of one {@link Attempt} whether another attempt follows.
- * Guarded by the attempt's lock, except for {@link #markBodyConsumed}.
+ * Guarded by the attempt's lock, except for the volatile flags.
  */
 final class RetryDecision {
 
@@ -21,6 +21,8 @@ final class RetryDecision {
 	private int lastStatus;
 
 	private volatile boolean bodyConsumed;
+
+	private volatile boolean clientRetriesStatuses;
 
 	void recordResponse(int status) {
 		this.outcome = AttemptOutcome.of(status);
@@ -38,6 +40,10 @@ final class RetryDecision {
 		return this.outcome;
 	}
 
+	void leaveStatusesToClient() {
+		this.clientRetriesStatuses = true;
+	}
+
 	void markBodyConsumed() {
 		this.bodyConsumed = true;
 	}
@@ -46,7 +52,8 @@ final class RetryDecision {
 	 * Records a failed attempt in the {@link Attempts}, and decides whether to retry
 	 * within their limit. A retryable status allows a retry only for an idempotent
 	 * request, and only as often as the given settings permit. A connection failure
-	 * allows one if the request is idempotent or has certainly not been processed.
+	 * allows one if the request is idempotent or has certainly not been processed. If the
+	 * settings turn retries off, only an unprocessed request is sent again.
 	 * @param failure the client's exception, or {@code null} if it returned a response
 	 * @param startNanos the start of the attempt, by {@link System#nanoTime}
 	 */
@@ -55,7 +62,10 @@ final class RetryDecision {
 		if (this.outcome == null || this.bodyConsumed) {
 			return false;
 		}
-		if (retry.isEnabled() && retry.getRetryableStatusCodes().contains(this.lastStatus)) {
+		if (!retry.isEnabled() && !this.outcome.isUnprocessed()) {
+			return false;
+		}
+		if (!this.clientRetriesStatuses && retry.getRetryableStatusCodes().contains(this.lastStatus)) {
 			return attempts.retryAfterRetryableStatus(retry.getMaxRetriesOnNextServiceInstance());
 		}
 		return failure != null && attempts.retryAfter(this.outcome, System.nanoTime() - startNanos);

@@ -71,6 +71,13 @@ class RetryRulesTests {
 		assertAttempts(HttpMethod.PUT, failure, Attempt::markBodyConsumed, 1);
 	}
 
+	@ParameterizedTest
+	@MethodSource("failures")
+	void withRetriesTurnedOffAPutIsSentAsOftenAsAPost(Exception failure, int gets, int posts) {
+		this.properties.getRetry().setEnabled(false);
+		assertAttempts(HttpMethod.PUT, failure, Attempt::markDirectExchange, posts);
+	}
+
 	/** The unprocessed stream may belong to a redirect that the client has followed. */
 	@ParameterizedTest
 	@CsvSource({ "GET, 4", "POST, 1" })

@@ -36,17 +36,17 @@ final class IgnoredRetryProperties {
 	/**
 	 * The property values that match the behaviour of the failover and need no warning.
 	 */
-	private static final Map<String, String> MATCHING_VALUES = Map.of("enabled", "true", "avoidpreviousinstance",
-			"true", "retryonalloperations", "false", "retryonallexceptions", "false", "maxretriesonsameserviceinstance",
-			"0", "backoffenabled", "false");
+	private static final Map<String, String> MATCHING_VALUES = Map.of("avoidpreviousinstance", "true",
+			"retryonalloperations", "false", "retryonallexceptions", "false", "maxretriesonsameserviceinstance", "0",
+			"backoffenabled", "false");
 
 	private IgnoredRetryProperties() {
 	}
 
 	/**
 	 * Logs one warning about the retry properties that are set and have no effect. Logs
-	 * {@code enabled} and {@code max-retries-on-next-service-instance} at INFO level
-	 * instead, because they still apply to retryable status codes. Skips
+	 * {@code max-retries-on-next-service-instance} at INFO level instead, because it
+	 * still applies to retryable status codes. Skips {@code enabled},
 	 * {@code retryable-status-codes}, and values that match the behaviour of the
 	 * failover.
 	 * @param environment the application's properties
@@ -58,10 +58,11 @@ final class IgnoredRetryProperties {
 			// An environment variable may have underscores in place of the dashes.
 			String key = withoutDashes(name).replaceFirst(PREFIX, "").replace(".", "");
 			String value = Binder.get(environment).bind(name, Bindable.of(String.class)).orElseGet(() -> "");
-			if (key.startsWith(STATUS_CODES) || value.equalsIgnoreCase(MATCHING_VALUES.get(key))) {
+			boolean applies = key.equals("enabled") || key.startsWith(STATUS_CODES);
+			if (applies || value.equalsIgnoreCase(MATCHING_VALUES.get(key))) {
 				continue;
 			}
-			if (key.equals("enabled") || key.equals(MAX_RETRIES)) {
+			if (key.equals(MAX_RETRIES)) {
 				onlyForStatuses.add(name.toString());
 			}
 			else {

@@ -3,6 +3,7 @@ package io.roster.discovery.spring.loadbalancer.feign;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.UndeclaredThrowableException;
+import java.net.URI;
 import java.util.Arrays;
 import java.util.Objects;
 
@@ -77,7 +78,7 @@ record FailoverFeignAdvice(Failover failover, CurrentLane lane) implements Metho
 		ProxyMethodInvocation repeatable = (ProxyMethodInvocation) call;
 		Attempt first = this.failover.firstAttempt(HttpMethod.valueOf(request.httpMethod().name()), null);
 		try (AgentBaggage.Scope unused = FailoverFeignClient.openAgentBaggage(inLane, this.lane)) {
-			return this.failover.send(null, first,
+			return this.failover.send(URI.create(request.url()).getHost(), first,
 					(attempt) -> send(attempt, repeatable.invocableClone(inLane, options)), Response::close);
 		}
 	}

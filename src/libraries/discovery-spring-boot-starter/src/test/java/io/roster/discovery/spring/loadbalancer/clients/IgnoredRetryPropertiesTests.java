@@ -16,7 +16,7 @@ class IgnoredRetryPropertiesTests {
 	@ParameterizedTest
 	@CsvSource({ "retry.retry-on-all-operations, true, true", "retry.retry-on-all-operations, false, false",
 			"clients.bikes.retry.backoff.enabled, true, true",
-			"retry.retryable-exceptions[0], java.io.IOException, true", "retry.enabled, true, false",
+			"retry.retryable-exceptions[0], java.io.IOException, true", "retry.enabled, false, false",
 			"retry.retryableStatusCodes[0], 503, false", "zone, north, false" })
 	void namesOnlyThePropertiesWithoutEffect(String key, String value, boolean named, CapturedOutput output) {
 		IgnoredRetryProperties.warn(new MockEnvironment().withProperty("spring.cloud.loadbalancer." + key, value));

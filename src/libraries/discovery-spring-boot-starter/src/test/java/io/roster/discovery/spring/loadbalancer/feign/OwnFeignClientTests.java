@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -179,6 +180,29 @@ class OwnFeignClientTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void withRetriesTurnedOffOnlyAPutThatWasNotSentGoesToAnotherInstance(boolean subclass) throws IOException {
+		LoadBalancerProperties settings = new LoadBalancerProperties();
+		settings.getRetry().setEnabled(false);
+		context.getBean(LoadBalancerClientsProperties.class).getClients().put(this.service, settings);
+		Client client = asBean(subclass ? new ClientWithoutRetry()
+				: new FeignBlockingLoadBalancerClient(this::exchange, this.balancer, this.factory, List.of()));
+		assertFailover(client);
+		this.receivedBaggage.clear();
+		assertThatIOException().isThrownBy(() -> send(client, Request.HttpMethod.PUT, "/drop"));
+		assertThat(this.receivedBaggage).hasSize(1);
+	}
+
+	@Test
+	void aSubclassIsNotCalledAgainAfterARetryableStatus() throws IOException {
+		LoadBalancerProperties settings = new LoadBalancerProperties();
+		settings.getRetry().setRetryableStatusCodes(Set.of(200));
+		context.getBean(LoadBalancerClientsProperties.class).getClients().put(this.service, settings);
+		assertThat(send(asBean(new ClientWithoutRetry()), Request.HttpMethod.PUT, "/")).isEqualTo(200);
+		assertThat(this.receivedBaggage).hasSize(1);
+	}
+
+	@ParameterizedTest
 	@CsvSource({ "2, false", "40, false", "2, true", "40, true" })
 	void aPutWithAWrongContentLengthFailsOnceAndEjectsNoInstance(String length, boolean subclass) {
 		String name = "healthy-" + this.service;
@@ -335,8 +359,12 @@ class OwnFeignClientTests {
 	}
 
 	private int post(Client client, String path) throws IOException {
-		Request request = Request.create(Request.HttpMethod.POST, "http://" + this.service + path, Map.of(),
-				new byte[1], StandardCharsets.UTF_8, null);
+		return send(client, Request.HttpMethod.POST, path);
+	}
+
+	private int send(Client client, Request.HttpMethod method, String path) throws IOException {
+		Request request = Request.create(method, "http://" + this.service + path, Map.of(), new byte[1],
+				StandardCharsets.UTF_8, null);
 		try (Response response = client.execute(request, new Request.Options())) {
 			return response.status();
 		}
