@@ -80,6 +80,7 @@ class FailedRequestTests {
 			| before the answer                 |            | apache                | put     | 3 answer | The library sends the request twice.         |
 			| to a healthy address              | feign, feign with its retries | simple | put, post | 1 error | The library does not follow after a body. |
 			| to a healthy address              | web client | apache                | put     | 1 error  | The library does not send the body again.    |
+			| to a healthy address              | rest client, rest template, web client | jetty | put | 1 error | Jetty does not follow reliably after a body. |
 			| refused, after a filter, connect timeout | webmvc gateway | jetty             | put, post | 0 error | Jetty reads the body before it connects.    |
 			""";
 

@@ -68,9 +68,6 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 		if (this.originalClient instanceof SimpleClientHttpRequestFactory) {
 			return RedirectRules.URL_CONNECTION;
 		}
-		if (this.originalClient instanceof JettyClientHttpRequestFactory) {
-			return RedirectRules.JETTY;
-		}
 		if (this.originalClient instanceof ReactorClientHttpRequestFactory) {
 			return RedirectRules.REACTOR_NETTY;
 		}
@@ -78,10 +75,7 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 	}
 
 	/** Imitates the redirect rules of the original client. */
-	private boolean shouldFollow(Redirect redirect, URI from, HttpMethod method, boolean hasBody) {
-		if (this.originalClient instanceof JettyClientHttpRequestFactory && redirect.sameBody() && hasBody) {
-			return false;
-		}
+	private boolean shouldFollow(Redirect redirect, URI from, HttpMethod method) {
 		if (this.settings.redirects() == HttpRedirects.DONT_FOLLOW) {
 			return false;
 		}
@@ -91,6 +85,11 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 		boolean refusesDowngrade = redirect.leavesTls(from)
 				&& this.originalClient instanceof JdkClientHttpRequestFactory;
 		return !refusesDowngrade;
+	}
+
+	/** Without Roster, timing decides whether Jetty fails after a request with a body. */
+	private boolean rejectsBodyAfter(int status) {
+		return this.originalClient instanceof JettyClientHttpRequestFactory && !Redirect.confirmsRequest(status);
 	}
 
 	/**
@@ -158,13 +157,18 @@ public final class InstanceRequestFactory extends ClientPair<ClientHttpRequestFa
 			Redirect last = new Redirect(this.method, this.uri, true, true, false);
 			Body content = this.body;
 			for (int followed = 0; followed < Redirect.MAX_REDIRECTS; followed++) {
-				Redirect next = Redirect.of(last.method(), last.uri(), response.getStatusCode().value(),
+				int status = response.getStatusCode().value();
+				Redirect next = Redirect.of(last.method(), last.uri(), status,
 						response.getHeaders().getFirst(HttpHeaders.LOCATION), redirectRules(), false);
-				if (next == null || !shouldFollow(next, last.uri(), last.method(), content != null)) {
+				if (next == null || !shouldFollow(next, last.uri(), last.method())) {
 					break;
 				}
 				if (next.sameBody() && content != null && !content.repeatable()) {
 					break;
+				}
+				if (content != null && rejectsBodyAfter(status)) {
+					response.close();
+					throw next.notFollowedAfterBody(status);
 				}
 				response.close();
 				next.removeInapplicableHeaders(headers);

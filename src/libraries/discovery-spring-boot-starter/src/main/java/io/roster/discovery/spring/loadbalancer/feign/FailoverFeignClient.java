@@ -1,7 +1,6 @@
 package io.roster.discovery.spring.loadbalancer.feign;
 
 import java.io.IOException;
-import java.net.HttpRetryException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URL;
@@ -26,7 +25,6 @@ import io.roster.discovery.spring.loadbalancer.Attempt;
 import io.roster.discovery.spring.loadbalancer.CurrentAttempt;
 import io.roster.discovery.spring.loadbalancer.Failover;
 import io.roster.discovery.spring.loadbalancer.redirect.Redirect;
-import io.roster.discovery.spring.loadbalancer.redirect.RedirectRules;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.aop.support.AopUtils;
@@ -48,14 +46,6 @@ import org.springframework.util.ClassUtils;
  * The {@link Failover} adapter for OpenFeign.
  */
 public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
-
-	/**
-	 * The only Feign client that follows a redirect with the headers of the original
-	 * request.
-	 */
-	private static final String HEADER_PRESERVING_CLIENT = "feign.http2client.Http2Client";
-
-	private static final Set<String> DEFAULT_CLIENTS = Set.of("feign.Client$Default", "feign.DefaultClient");
 
 	private static final int FEIGN_CONNECT_MILLIS = new Request.Options().connectTimeoutMillis();
 
@@ -153,7 +143,7 @@ public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			return client.execute(request, options);
 		}
 		boolean emptyPost = request.httpMethod() == Request.HttpMethod.POST && request.length() == 0;
-		boolean usesUrlConnection = DEFAULT_CLIENTS.contains(client.getClass().getName());
+		boolean usesUrlConnection = FeignLibrary.DEFAULT_CLIENTS.contains(client.getClass().getName());
 		Request instanceRequest = emptyPost ? withEmptyBody(request, usesUrlConnection) : request;
 		// Feign's default client does not expose its TLS settings, so a substitute would
 		// lose them.
@@ -172,17 +162,15 @@ public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			.stream()
 			.findFirst()
 			.orElse(null);
-		boolean keepsHeaders = client.getClass().getName().equals(HEADER_PRESERVING_CLIENT);
-		RedirectRules rules = extendsDefaultClient(client) ? RedirectRules.URL_CONNECTION : RedirectRules.STANDARD;
-		Redirect redirect = Redirect.of(method, uri, response.status(), location, rules, !keepsHeaders);
+		FeignLibrary library = FeignLibrary.behind(client);
+		Redirect redirect = Redirect.of(method, uri, response.status(), location, library.redirectRules(),
+				library.dropsHeadersOnMethodChange());
 		if (redirect == null || !options.isFollowRedirects() || redirect.leavesTls(uri)) {
 			return response;
 		}
 		response.close();
-		if (rules == RedirectRules.URL_CONNECTION && request.length() > 0 && !buffersBodies(client)) {
-			// HttpURLConnection throws this exception in place of following the redirect.
-			throw new HttpRetryException("Cannot follow the redirect " + response.status() + " after a streamed body",
-					response.status(), location);
+		if (request.body() != null && library.rejectsRedirect(request.body(), response.status())) {
+			throw redirect.notFollowedAfterBody(response.status());
 		}
 		HttpHeaders headers = new HttpHeaders();
 		request.headers().forEach((name, values) -> headers.addAll(name, List.copyOf(values)));
@@ -193,23 +181,6 @@ public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		Request redirectRequest = Request.create(Request.HttpMethod.valueOf(redirect.method().name()),
 				redirect.uri().toString(), redirectHeaders, body, request.charset(), request.requestTemplate());
 		return client.execute(redirectRequest, options).toBuilder().request(request).build();
-	}
-
-	private static boolean extendsDefaultClient(Client client) {
-		for (Class<?> type = client.getClass(); type != null; type = type.getSuperclass()) {
-			if (DEFAULT_CLIENTS.contains(type.getName())) {
-				return true;
-			}
-		}
-		return false;
-	}
-
-	// Feign has no getter, and a native image may hide the field. Its default is to
-	// stream.
-	private static boolean buffersBodies(Client defaultClient) {
-		DirectFieldAccessor fields = new DirectFieldAccessor(defaultClient);
-		return fields.isReadableProperty("disableRequestBuffering")
-				&& Boolean.FALSE.equals(fields.getPropertyValue("disableRequestBuffering"));
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.roster.discovery.spring.loadbalancer.reactive;
 
-import java.net.HttpRetryException;
 import java.net.URI;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -91,8 +90,9 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 	 */
 	private Mono<ClientHttpResponse> followRedirects(ClientHttpResponse response, HttpMethod method, URI uri,
 			HttpHeaders headers, Function<? super ClientHttpRequest, Mono<Void>> request, int remainingRedirects) {
-		Redirect redirect = Redirect.of(method, uri, response.getStatusCode().value(),
-				response.getHeaders().getFirst(HttpHeaders.LOCATION), redirectRules(), isApache());
+		int status = response.getStatusCode().value();
+		Redirect redirect = Redirect.of(method, uri, status, response.getHeaders().getFirst(HttpHeaders.LOCATION),
+				redirectRules(), isApache());
 		if (redirect == null || remainingRedirects == 0 || !shouldFollow(redirect, uri, headers)) {
 			return Mono.just(response);
 		}
@@ -104,9 +104,11 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 					sent.getCookies().clear();
 				}
 			};
-			ClientHttpRequest target = isApache() ? new RequestWithoutBody(sent, response.getStatusCode().value())
-					: sent;
-			return request.apply(new AdaptedRequest(target, redirect.sameBody(), adaptHeaders));
+			ClientHttpRequest adapted = new AdaptedRequest(sent, redirect.sameBody(), adaptHeaders);
+			if (rejectsBody(redirect, status)) {
+				return request.apply(new RequestWithoutBody(adapted, redirect, status));
+			}
+			return request.apply(adapted);
 		};
 		return response.getBody()
 			.doOnNext(DataBufferUtils.releaseConsumer())
@@ -119,10 +121,18 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 		return this.originalClient instanceof HttpComponentsClientHttpConnector;
 	}
 
-	private RedirectRules redirectRules() {
+	/**
+	 * Apache's client fails if a redirect asks for the body again. With Jetty's client,
+	 * timing decides whether a redirect fails after a request with a body.
+	 */
+	private boolean rejectsBody(Redirect redirect, int status) {
 		if (this.originalClient instanceof JettyClientHttpConnector) {
-			return RedirectRules.JETTY;
+			return !Redirect.confirmsRequest(status);
 		}
+		return isApache() && redirect.sameBody();
+	}
+
+	private RedirectRules redirectRules() {
 		if (this.originalClient instanceof ReactorClientHttpConnector) {
 			return RedirectRules.REACTOR_NETTY;
 		}
@@ -142,15 +152,17 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 	}
 
 	/**
-	 * Request decorator that fails when a body is written. Apache's client fails if a
-	 * redirect asks for the body again.
+	 * Request decorator that fails when a body is written.
 	 */
 	private static final class RequestWithoutBody extends ClientHttpRequestDecorator {
 
+		private final Redirect redirect;
+
 		private final int status;
 
-		RequestWithoutBody(ClientHttpRequest request, int status) {
+		RequestWithoutBody(ClientHttpRequest request, Redirect redirect, int status) {
 			super(request);
+			this.redirect = redirect;
 			this.status = status;
 		}
 
@@ -165,8 +177,7 @@ public final class InstanceConnector extends ClientPair<ClientHttpConnector> imp
 		}
 
 		private Mono<Void> reject() {
-			return Mono.error(new HttpRetryException(
-					"Cannot follow the redirect " + this.status + " after a streamed body", this.status));
+			return Mono.error(this.redirect.notFollowedAfterBody(this.status));
 		}
 
 	}

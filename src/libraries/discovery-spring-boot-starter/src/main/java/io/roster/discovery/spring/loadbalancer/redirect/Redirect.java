@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.loadbalancer.redirect;
 
+import java.net.HttpRetryException;
 import java.net.URI;
 import java.util.List;
 
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;
 import org.springframework.http.HttpMethod;
+import org.springframework.web.util.UriComponentsBuilder;
 
 /**
  * Describes the request that follows a redirect (RFC 9110, section 15.4).
@@ -68,6 +70,26 @@ public record Redirect(HttpMethod method, URI uri, boolean sameBody, boolean sam
 		}
 		boolean methodChanges = !method.equals(HttpMethod.GET);
 		return new Redirect(HttpMethod.GET, target, false, sameServer, dropsHeadersOnMethodChange && methodChanges);
+	}
+
+	/**
+	 * Returns whether a redirect with the given status says that the server has processed
+	 * the request. After any other redirect, a write has not happened yet.
+	 */
+	public static boolean confirmsRequest(int status) {
+		return status == 303;
+	}
+
+	/**
+	 * Creates the exception for a redirect that is not followed, because the request has
+	 * a body. Returning the response, or that of a login page, could hide a lost write.
+	 */
+	public HttpRetryException notFollowedAfterBody(int status) {
+		// The query may contain credentials.
+		String target = UriComponentsBuilder.fromUri(this.uri).userInfo(null).replaceQuery(null).build().toUriString();
+		return new HttpRetryException("A request with a body was redirected to " + target + " with the status " + status
+				+ ", which this HTTP client cannot follow. Send the request to that URL, or turn off the client's "
+				+ "redirects to get the response", status, this.uri.toString());
 	}
 
 	/** A missing port means the scheme's default port, which many servers omit. */

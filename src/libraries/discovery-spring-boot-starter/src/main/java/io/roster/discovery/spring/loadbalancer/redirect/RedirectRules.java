@@ -5,8 +5,9 @@ import java.net.URI;
 import org.springframework.http.HttpMethod;
 
 /**
- * The rules by which an HTTP library follows a redirect. The libraries differ, and a
- * load-balanced request must have the same result as any other request.
+ * The rules by which Roster follows a redirect for an HTTP library. They imitate the
+ * library, except where it would repeat a write after a 303, or replace a {@code DELETE}
+ * or {@code PATCH} with a {@code GET} after a 302.
  */
 public enum RedirectRules {
 
@@ -16,13 +17,10 @@ public enum RedirectRules {
 	/** The JDK's {@code HttpURLConnection}. */
 	URL_CONNECTION,
 
-	/** Jetty's client. */
-	JETTY,
-
 	/** Reactor Netty's client. */
 	REACTOR_NETTY;
 
-	/** Following a read loses no write, and released programs rely on it. */
+	/** Following a read loses no write, so a read is followed with every library. */
 	boolean follows(HttpMethod method, int status, URI from, URI target) {
 		boolean reads = method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD);
 		return this != URL_CONNECTION || reads
@@ -30,16 +28,10 @@ public enum RedirectRules {
 	}
 
 	boolean continuesWithGet(HttpMethod method, int status) {
-		if (status > 303 || method.equals(HttpMethod.HEAD)) {
-			return false;
+		if (status == 303) {
+			return !method.equals(HttpMethod.HEAD);
 		}
-		boolean post = method.equals(HttpMethod.POST);
-		return switch (this) {
-			case STANDARD -> status == 303 || post;
-			case URL_CONNECTION -> post;
-			case JETTY -> status == 303 || post || (status == 302 && !method.equals(HttpMethod.PUT));
-			case REACTOR_NETTY -> status == 303;
-		};
+		return status < 303 && method.equals(HttpMethod.POST) && this != REACTOR_NETTY;
 	}
 
 }

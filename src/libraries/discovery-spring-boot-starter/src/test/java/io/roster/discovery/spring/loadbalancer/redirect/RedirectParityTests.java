@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import com.sun.net.httpserver.HttpExchange;
@@ -31,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -48,11 +50,12 @@ import org.springframework.web.client.RestClient;
 import org.springframework.web.reactive.function.client.WebClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 /**
  * Each client treats a redirect in the same way with and without Roster: the caller gets
- * the same result, and the server gets the same requests.
+ * the same result, and the server gets the same requests. The exceptions are listed.
  */
 @NullMarked
 @Tag("slow")
@@ -68,9 +71,18 @@ class RedirectParityTests {
 			new Call("PUT", null), new Call("PUT", "booking"), new Call("PATCH", "booking"), new Call("DELETE", null),
 			new Call("DELETE", "booking"));
 
-	/** Roster follows these, unlike {@code HttpURLConnection}, as its releases did. */
-	private static final Map<String, List<String>> READS_AFTER_308 = Map.of("default", List.of("GET", "HEAD"),
-			"buffering", List.of("GET", "HEAD"), "simple", List.of("GET"));
+	/**
+	 * Where Roster differs from a library: the libraries, the calls, the statuses, and
+	 * the method that reaches the target with Roster.
+	 */
+	private static final String DIFFERENCES = """
+			default, buffering, simple | GET null                            | 308 | GET
+			default, buffering         | HEAD null                           | 308 | HEAD
+			default, buffering         | OPTIONS null, PUT null, DELETE null | 303 | GET
+			buffering                  | PUT booking, DELETE booking         | 303 | GET
+			jetty                      | OPTIONS null                        | 302 | OPTIONS
+			jetty                      | DELETE null                         | 302 | DELETE
+			""";
 
 	private static final List<String> received = new CopyOnWriteArrayList<>();
 
@@ -136,11 +148,23 @@ class RedirectParityTests {
 			case "apache" -> new ApacheHttp5Client();
 			default -> new Http2Client();
 		};
+		assertSameResults(library, CALLS, sender(plain), sender(balanced(plain)));
+		Client wrapper = new Wrapper((request, options) -> plain.execute(request, options));
+		assertSameResults(library, CALLS, sender(wrapper), sender(balanced(wrapper)));
+	}
+
+	@Test
+	void anUnknownFeignClientFollowsOnlyA303AfterABody() throws IOException {
+		Client unknown = (request, options) -> new Http2Client().execute(request, options);
+		assertABodyIsFollowedOnlyAfter303(sender(balanced(unknown)));
+	}
+
+	private static Client balanced(Client plain) {
 		Client balanced = (Client) context.getAutowireCapableBeanFactory()
 			.initializeBean(new FeignBlockingLoadBalancerClient(plain, context.getBean(LoadBalancerClient.class),
-					context.getBean(LoadBalancerClientFactory.class), List.of()), library);
+					context.getBean(LoadBalancerClientFactory.class), List.of()), "feign");
 		assertThat(balanced).isInstanceOf(FailoverFeignClient.class);
-		assertSameResults(library, CALLS, sender(plain), sender(balanced));
+		return balanced;
 	}
 
 	@ParameterizedTest
@@ -165,6 +189,9 @@ class RedirectParityTests {
 			.build();
 		try {
 			assertSameResults(library, calls(library), sender(plain), sender(balanced));
+			if (library.equals("jetty")) {
+				assertABodyIsFollowedOnlyAfter303(sender(balanced));
+			}
 		}
 		finally {
 			factory.destroy();
@@ -188,6 +215,9 @@ class RedirectParityTests {
 			.build();
 		try {
 			assertSameResults(library, calls(library), sender(plain), sender(balanced));
+			if (library.equals("jetty")) {
+				assertABodyIsFollowedOnlyAfter303(sender(balanced));
+			}
 		}
 		finally {
 			connector.destroy();
@@ -199,15 +229,46 @@ class RedirectParityTests {
 		return CALLS.stream().filter((call) -> call.body() == null || !library.equals("jetty")).toList();
 	}
 
+	private static void assertABodyIsFollowedOnlyAfter303(Sender balanced) throws IOException {
+		for (String method : List.of("POST", "PUT", "PATCH", "DELETE")) {
+			Call call = new Call(method, "booking");
+			for (int status : List.of(301, 302, 307, 308)) {
+				received.clear();
+				Throwable failure = catchThrowable(() -> balanced.send(call, "http://" + SERVICE + "/" + status));
+				assertThat(failure).as("%s, %d", call, status).hasMessageContaining("/login with the status " + status);
+				assertThat(received).containsExactly(method + " /" + status + " booking");
+			}
+			received.clear();
+			assertThat(balanced.send(call, "http://" + SERVICE + "/303")).isEqualTo(200);
+			assertThat(received).containsExactly(method + " /303 booking", "GET or HEAD /login");
+		}
+	}
+
 	private static void assertSameResults(String library, List<Call> calls, Sender plain, Sender balanced) {
 		List<String> expected = table(calls, plain, "127.0.0.1:" + server.getAddress().getPort());
-		assertThat(expected).contains("GET with the body null, 302: returns 200 after [GET /302, GET /login]");
-		for (String method : READS_AFTER_308.getOrDefault(library, List.of())) {
-			String row = method + " with the body null, 308: ";
-			String followed = row + "returns 200 after [%1$s /308, %1$s /login]".formatted(method);
-			expected.replaceAll((each) -> each.startsWith(row) ? followed : each);
-		}
+		assertThat(expected).contains("GET null, 302: returns 200 after [GET /302, GET /login]");
+		DIFFERENCES.lines()
+			.map((line) -> line.split(" *\\| "))
+			.filter((cells) -> List.of(cells[0].split(", ")).contains(library))
+			.forEach((cells) -> expect(expected, cells[1].split(", "), cells[2].split(" "), cells[3]));
 		assertThat(table(calls, balanced, SERVICE)).containsExactlyElementsOf(expected);
+	}
+
+	private static void expect(List<String> table, String[] calls, String[] statuses, String result) {
+		for (Call call : CALLS) {
+			if (List.of(calls).contains(call.toString())) {
+				for (String status : statuses) {
+					String start = call + ", " + status + ": ";
+					table.replaceAll((row) -> row.startsWith(start) ? start + outcome(call, status, result) : row);
+				}
+			}
+		}
+	}
+
+	private static String outcome(Call call, String status, String result) {
+		String first = (call.method() + " /" + status + " " + Objects.toString(call.body(), "")).strip();
+		String second = status.equals("303") ? "GET or HEAD" : result;
+		return "returns 200 after [" + first + ", " + second + " /login]";
 	}
 
 	private static List<String> table(List<Call> calls, Sender sender, String host) {
@@ -216,8 +277,7 @@ class RedirectParityTests {
 			for (int status : STATUSES) {
 				received.clear();
 				String result = result(sender, call, "http://" + host + "/" + status);
-				rows.add("%s with the body %s, %d: %s after %s".formatted(call.method(), call.body(), status, result,
-						received));
+				rows.add("%s, %d: %s after %s".formatted(call, status, result, received));
 			}
 		}
 		return rows;
@@ -278,6 +338,20 @@ class RedirectParityTests {
 
 		byte @Nullable [] bytes() {
 			return (this.body != null) ? this.body.getBytes(StandardCharsets.UTF_8) : null;
+		}
+
+		@Override
+		public String toString() {
+			return this.method + " " + ("".equals(this.body) ? "empty" : this.body);
+		}
+
+	}
+
+	private record Wrapper(Client delegate) implements Client {
+
+		@Override
+		public Response execute(Request request, Request.Options options) throws IOException {
+			return this.delegate.execute(request, options);
 		}
 
 	}
