@@ -216,7 +216,9 @@ class FailedRequestTests {
 				if (failure != Failure.CALLER_IS_INTERRUPTED) {
 					assertThat(result.timedOut()).as("%s", result).isEqualTo(failure == Failure.READ_TIMEOUT);
 				}
-				if (failure.isFollowed() && !client.isGateway()) {
+				// Without Roster, timing decides what Jetty does after a 307 with a body.
+				boolean isComparable = this.library != HttpLibrary.JETTY || request != RequestKind.PUT;
+				if (failure.isFollowed() && !client.isGateway() && isComparable) {
 					String without = failed.outcomeWithoutRoster();
 					assertThat(result.outcome()).startsWith(without.startsWith("answer") ? "answer" : "");
 					assertThat(secrets(without)).as("%s with %s: %s", client, this.library, request)
