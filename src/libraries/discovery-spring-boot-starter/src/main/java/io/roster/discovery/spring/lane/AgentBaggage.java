@@ -43,13 +43,9 @@ public final class AgentBaggage {
 	private static final Scope UNCHANGED = () -> {
 	};
 
-	private static final String MISSING_API = "OpenTelemetry's Java agent and Roster overwrite each other's header 'baggage'. "
-			+ "Calls can lose their lane or other baggage, and a gateway passes on lanes that are not allowed. "
-			+ "Add the dependency io.opentelemetry:opentelemetry-api";
+	private static final String FAILOVER = "roster.discovery.failover.enabled";
 
-	private static final String MISSING_FAILOVER = "OpenTelemetry's Java agent can overwrite the lane that this gateway has decided, "
-			+ "because roster.discovery.failover.enabled is false. "
-			+ "Start the gateway with -Dotel.propagators=tracecontext";
+	private static final String WITHOUT_BAGGAGE = "-Dotel.propagators=tracecontext";
 
 	private final boolean active;
 
@@ -63,6 +59,11 @@ public final class AgentBaggage {
 		this.pendingWarning = new AtomicReference<>(warning);
 	}
 
+	/**
+	 * Creates the instance for this JVM.
+	 * @throws IllegalStateException if this is a gateway, and the agent would pass on
+	 * lanes that are not allowed
+	 */
 	static AgentBaggage detect(LaneProperties properties, ApplicationContext context) {
 		if (!properties.lanes().enabled() || !JavaAgent.propagatesBaggage()) {
 			return NONE;
@@ -70,12 +71,31 @@ public final class AgentBaggage {
 		boolean gateway = LaneConfiguration.isGateway(properties, context);
 		Set<String> allowed = gateway ? properties.lanes().allowedLanes() : ALL_LANES;
 		boolean hasApi = ClassUtils.isPresent("io.opentelemetry.api.baggage.Baggage", context.getClassLoader());
-		boolean hasFailover = context.getEnvironment()
-			.getProperty("roster.discovery.failover.enabled", Boolean.class, true);
-		if (gateway && !hasFailover) {
-			return new AgentBaggage(hasApi, allowed, MISSING_FAILOVER);
+		String remedy = remedy(context, gateway, hasApi);
+		if (remedy == null) {
+			return new AgentBaggage(true, allowed, null);
 		}
-		return new AgentBaggage(hasApi, allowed, hasApi ? null : MISSING_API);
+		if (!allowed.contains(LaneProperties.Entry.ALL)) {
+			throw new IllegalStateException(
+					"This gateway cannot keep out lanes that roster.lanes.allowed does not list, "
+							+ "because OpenTelemetry's Java agent passes on the header 'baggage'. " + remedy);
+		}
+		return new AgentBaggage(hasApi, allowed, "OpenTelemetry's Java agent and Roster overwrite each other's "
+				+ "header 'baggage', so calls can lose their lane or other baggage. " + remedy);
+	}
+
+	/** Returns {@code null} if Roster can correct the agent's baggage. */
+	private static @Nullable String remedy(ApplicationContext context, boolean gateway, boolean hasApi) {
+		if (gateway && !context.getEnvironment().getProperty(FAILOVER, Boolean.class, true)) {
+			return "Remove " + FAILOVER + "=false, or start the JVM with " + WITHOUT_BAGGAGE;
+		}
+		if (!hasApi) {
+			return "Add the dependency io.opentelemetry:opentelemetry-api, or start the JVM with " + WITHOUT_BAGGAGE;
+		}
+		if (!JavaAgent.instrumentsApi()) {
+			return "Start the JVM with -D" + JavaAgent.API_INSTRUMENTATION + "=true, or with " + WITHOUT_BAGGAGE;
+		}
+		return null;
 	}
 
 	/**

@@ -11,6 +11,8 @@ import org.springframework.util.StringUtils;
  */
 final class JavaAgent {
 
+	static final String API_INSTRUMENTATION = "otel.instrumentation.opentelemetry-api.enabled";
+
 	private static final String MAIN_CLASS = "io.opentelemetry.javaagent.OpenTelemetryAgent";
 
 	private JavaAgent() {
@@ -26,8 +28,16 @@ final class JavaAgent {
 				&& setting("otel.propagators", "baggage").contains("baggage");
 	}
 
+	/**
+	 * Returns whether the agent sees the baggage that is set through OpenTelemetry's API.
+	 */
+	static boolean instrumentsApi() {
+		String byDefault = setting("otel.instrumentation.common.default-enabled", "true");
+		return Boolean.parseBoolean(setting(API_INSTRUMENTATION, byDefault));
+	}
+
 	private static String setting(String property, String defaultValue) {
-		String variable = property.toUpperCase(Locale.ROOT).replace('.', '_');
+		String variable = property.toUpperCase(Locale.ROOT).replace('.', '_').replace('-', '_');
 		String value = System.getProperty(property, System.getenv(variable));
 		return StringUtils.hasText(value) ? value : defaultValue;
 	}

@@ -58,6 +58,7 @@ import org.springframework.web.client.RestTemplate;
 import org.springframework.web.reactive.function.client.WebClient;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 /**
@@ -70,6 +71,10 @@ import static org.awaitility.Awaitility.await;
 class JavaAgentIT {
 
 	private static final String WARNING = "OpenTelemetry's Java agent";
+
+	private static final String REFUSAL = "This gateway cannot keep out lanes";
+
+	private static final String PROPAGATORS = "otel.propagators";
 
 	private static final String WEB_SOCKET = "Upgrade: websocket\r\nConnection: Upgrade\r\nSec-WebSocket-Version: 13\r\n"
 			+ "Sec-WebSocket-Key: AAAAAAAAAAAAAAAAAAAAAA==\r\n";
@@ -109,6 +114,12 @@ class JavaAgentIT {
 		curator.delete().quietly().forPath(Shares.PATH);
 	}
 
+	@AfterEach
+	void resetTheSettingsOfTheAgent() {
+		System.clearProperty(PROPAGATORS);
+		System.clearProperty(JavaAgent.API_INSTRUMENTATION);
+	}
+
 	@AfterAll
 	static void stop() {
 		next.stop(0);
@@ -144,9 +155,7 @@ class JavaAgentIT {
 
 	@Test
 	void aMissingApiIsReportedOnceWhenALaneIsUsed(CapturedOutput log) throws Exception {
-		SpringApplicationBuilder withoutApi = new SpringApplicationBuilder(Hops.Reactive.class)
-			.resourceLoader(new DefaultResourceLoader(new FilteredClassLoader(Baggage.class)));
-		try (ConfigurableApplicationContext caller = run(withoutApi,
+		try (ConfigurableApplicationContext caller = run(withoutApi().sources(Hops.Reactive.class),
 				List.of("spring.main.web-application-type=reactive"))) {
 			assertThat(forwarded(caller, "/caller/web/next/", "", "tenant=a")).containsExactly("tenant=a");
 			assertThat(log).doesNotContain(WARNING);
@@ -158,25 +167,45 @@ class JavaAgentIT {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "webmvc", "webflux" })
-	void aGatewayReportsAMissingApiWhenItForwardsALane(String kind, CapturedOutput log) throws Exception {
-		SpringApplicationBuilder withoutApi = new SpringApplicationBuilder()
-			.resourceLoader(new DefaultResourceLoader(new FilteredClassLoader(Baggage.class)));
-		try (ConfigurableApplicationContext gateway = gateway(withoutApi, kind, "roster.lanes.allowed=anna")) {
-			forwarded(gateway, "/fixed/", "", "tenant=a");
-			assertThat(log).doesNotContain(WARNING);
-			forwarded(gateway, "/fixed/", "", "lane=anna");
-			assertThat(log).containsOnlyOnce("Add the dependency io.opentelemetry:opentelemetry-api");
-		}
+	void aGatewayWithoutTheApiDoesNotStart(String kind) {
+		assertThatThrownBy(() -> gateway(withoutApi(), kind, "roster.lanes.allowed=anna")).rootCause()
+			.hasMessageContainingAll(REFUSAL, "Add the dependency io.opentelemetry:opentelemetry-api");
 	}
 
 	@Test
-	void aGatewayWithoutFailoverNamesTheSettingOfTheAgent(CapturedOutput log) throws Exception {
-		try (ConfigurableApplicationContext gateway = gateway("webmvc", "roster.discovery.failover.enabled=false")) {
-			forwarded(gateway, "/fixed/", "", "tenant=a");
-			assertThat(log).doesNotContain(WARNING);
-			forwarded(gateway, "/fixed/", "", "lane=bob");
-			assertThat(log).containsOnlyOnce("-Dotel.propagators=tracecontext");
+	void aGatewayWithoutFailoverDoesNotStart() {
+		assertThatThrownBy(() -> gateway("webmvc", "roster.discovery.failover.enabled=false")).rootCause()
+			.hasMessageContainingAll(REFUSAL, "-Dotel.propagators=tracecontext");
+	}
+
+	@Test
+	void aGatewayWhoseAgentIgnoresTheApiDoesNotStart() {
+		System.setProperty(JavaAgent.API_INSTRUMENTATION, "false");
+		assertThatThrownBy(() -> gateway("webmvc", "roster.lanes.allowed=anna")).rootCause()
+			.hasMessageContainingAll(REFUSAL, JavaAgent.API_INSTRUMENTATION + "=true");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "roster.lanes.allowed=*", "roster.lanes.gateway=false", "roster.lanes.enabled=false" })
+	void aGatewayThatForbidsNoLaneStartsWithoutTheApi(String property) throws Exception {
+		try (ConfigurableApplicationContext gateway = gateway(withoutApi(), "webmvc", property)) {
+			assertThat(forwarded(gateway, "/fixed/", "", "lane=anna")).containsOnly("lane=anna");
 		}
+	}
+
+	/** The running agent has read its settings, so only Roster sees the property. */
+	@Test
+	void aGatewayWhoseAgentLeavesBaggageAloneStartsWithoutTheApiAndFailover() throws Exception {
+		System.setProperty(PROPAGATORS, "tracecontext");
+		try (ConfigurableApplicationContext gateway = gateway(withoutApi(), "webmvc",
+				"roster.discovery.failover.enabled=false")) {
+			assertThat(forwarded(gateway, "/fixed/", "", "tenant=a")).containsOnly("tenant=a");
+		}
+	}
+
+	private static SpringApplicationBuilder withoutApi() {
+		return new SpringApplicationBuilder()
+			.resourceLoader(new DefaultResourceLoader(new FilteredClassLoader(Baggage.class)));
 	}
 
 	private static void assertLanes(ConfigurableApplicationContext entry, String path, String headers)
