@@ -65,6 +65,9 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 	private static Map<String, Supplier<String>> createProperties(EmbeddedServers servers) {
 		return Map.of(ReplacedSettings.CONNECT_STRING, servers::connectString,
 				"spring.cloud.zookeeper.discovery.instance-host", () -> "127.0.0.1",
+				// The embedded server replaces the chroot of the application's
+				// environment.
+				"roster.discovery.single-environment", () -> "true",
 				// No drain is needed, because an application receives no calls after its
 				// test has ended.
 				"roster.discovery.drain-grace", () -> "0s", ReplacedSettings.LOCK_URLS, servers::lockServiceUrl,

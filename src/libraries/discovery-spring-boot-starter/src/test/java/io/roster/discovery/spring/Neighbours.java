@@ -27,6 +27,9 @@ public final class Neighbours implements AutoConfigurationImportFilter, Environm
 	/** The discovery starter of Nacos, without its registration, which would connect. */
 	public static final String NACOS = "neighbours.nacos=true";
 
+	/** With {@link #NACOS}, for a test that keeps the registration from connecting. */
+	public static final String NACOS_REGISTRATION = "neighbours.nacos-registration=true";
+
 	/**
 	 * For a test that starts dozens of applications, which neither call nor serve. They
 	 * have no HTTP, JSON or metrics.
@@ -39,7 +42,7 @@ public final class Neighbours implements AutoConfigurationImportFilter, Environm
 
 	private static final Map<String, List<String>> PARTS_OF_NAMES = Map.of("neighbours.resilience4j",
 			List.of(".resilience4j.", "Resilience4J"), "neighbours.tracing", List.of(".tracing.", ".opentelemetry."),
-			"neighbours.nacos", List.of("com.alibaba."));
+			"neighbours.nacos", List.of("com.alibaba."), "neighbours.nacos-registration", List.of(".nacos.registry."));
 
 	private List<String> off = List.of();
 
@@ -50,7 +53,6 @@ public final class Neighbours implements AutoConfigurationImportFilter, Environm
 			.filter((library) -> !environment.getProperty(library.getKey(), Boolean.class, false))
 			.flatMap((library) -> library.getValue().stream())
 			.collect(Collectors.toCollection(ArrayList::new));
-		this.off.add(".nacos.registry.");
 		if (environment.getProperty("neighbours.few", Boolean.class, false)) {
 			this.off.addAll(FOR_REQUESTS);
 		}

@@ -25,6 +25,7 @@ import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.core.Ordered;
 import org.springframework.core.annotation.Order;
+import org.springframework.core.env.Environment;
 import org.springframework.grpc.server.GlobalServerInterceptor;
 import org.springframework.util.function.SingletonSupplier;
 
@@ -36,6 +37,11 @@ import org.springframework.util.function.SingletonSupplier;
 @ConditionalOnBooleanProperty(name = "roster.lanes.enabled", matchIfMissing = true)
 @Import({ OtherLanes.class, AsyncLanes.class, BreakerLanes.class })
 final class LanePropagationConfiguration {
+
+	@Bean
+	OtherRegistryCheck rosterOtherRegistryCheck(LaneProperties properties, Environment environment) {
+		return new OtherRegistryCheck(properties, environment);
+	}
 
 	/**
 	 * Creates the {@link LaneEntry}, which in a gateway starts watching the lanes'

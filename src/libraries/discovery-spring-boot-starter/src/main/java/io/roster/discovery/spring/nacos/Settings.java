@@ -24,6 +24,14 @@ record Settings(Environment environment) {
 		return Binder.get(this.environment).bind(name, String.class).orElse("").strip();
 	}
 
+	boolean isSet(String name) {
+		return !text(name).isEmpty();
+	}
+
+	boolean isTrue(String name) {
+		return Binder.get(this.environment).bind(name, Boolean.class).orElse(false);
+	}
+
 	boolean isFalse(String name) {
 		return !Binder.get(this.environment).bind(name, Boolean.class).orElse(true);
 	}

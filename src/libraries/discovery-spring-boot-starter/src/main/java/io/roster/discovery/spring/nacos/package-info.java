@@ -1,7 +1,7 @@
 /**
- * Warns an application that also has Nacos's starter about settings that Roster does not
+ * Checks an application that also has Nacos's starter for settings that Roster does not
  * follow. The package only reads properties, and uses no class of Nacos. Begin with
- * {@code NacosWarningsAutoConfiguration}. This package is internal.
+ * {@code NacosChecksAutoConfiguration}. This package is internal.
  */
 @NullMarked
 package io.roster.discovery.spring.nacos;

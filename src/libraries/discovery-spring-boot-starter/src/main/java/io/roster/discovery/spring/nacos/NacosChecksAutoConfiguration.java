@@ -1,5 +1,6 @@
 package io.roster.discovery.spring.nacos;
 
+import io.roster.coordination.Coordination;
 import io.roster.discovery.spring.RosterDiscoveryAutoConfiguration;
 import io.roster.discovery.spring.RosterDiscoveryProperties;
 
@@ -13,29 +14,29 @@ import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.Environment;
 
 /**
- * {@link AutoConfiguration Auto-configuration} for the warnings of an application in
- * which the discovery of both Roster and Nacos is enabled. The manual documents the names
- * of the warnings' loggers, so that users can turn off each warning.
+ * {@link AutoConfiguration Auto-configuration} for the checks of an application in which
+ * the discovery of both Roster and Nacos is enabled.
  */
 @AutoConfiguration(after = RosterDiscoveryAutoConfiguration.class,
 		afterName = "com.alibaba.cloud.nacos.discovery.NacosDiscoveryAutoConfiguration")
-@ConditionalOnClass(name = NacosWarningsAutoConfiguration.NACOS_PROPERTIES)
-@ConditionalOnBean(value = RosterDiscoveryProperties.class, type = NacosWarningsAutoConfiguration.NACOS_PROPERTIES)
-public final class NacosWarningsAutoConfiguration {
+@ConditionalOnClass(name = NacosChecksAutoConfiguration.NACOS_PROPERTIES)
+@ConditionalOnBean(value = RosterDiscoveryProperties.class, type = NacosChecksAutoConfiguration.NACOS_PROPERTIES)
+public final class NacosChecksAutoConfiguration {
 
 	static final String NACOS_PROPERTIES = "com.alibaba.cloud.nacos.NacosDiscoveryProperties";
 
 	@Bean
 	@ConditionalOnMissingBean
-	EnvironmentWarning rosterNacosEnvironmentWarning(Environment environment, RosterDiscoveryProperties roster) {
-		return new EnvironmentWarning(new Settings(environment), roster);
+	EnvironmentCheck rosterNacosEnvironmentCheck(Environment environment, RosterDiscoveryProperties roster,
+			Coordination coordination) {
+		return new EnvironmentCheck(new Settings(environment), roster, coordination);
 	}
 
 	@Bean
 	@ConditionalOnMissingBean
-	RegistrationWarning rosterNacosRegistrationWarning(Environment environment,
+	RegistrationCheck rosterNacosRegistrationCheck(Environment environment,
 			ObjectProvider<ZookeeperRegistration> registration) {
-		return new RegistrationWarning(new Settings(environment), registration);
+		return new RegistrationCheck(new Settings(environment), registration);
 	}
 
 	@Bean

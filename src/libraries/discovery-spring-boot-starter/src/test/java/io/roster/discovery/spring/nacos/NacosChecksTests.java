@@ -3,6 +3,7 @@ package io.roster.discovery.spring.nacos;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.spring.Neighbours;
@@ -15,34 +16,41 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-import org.springframework.beans.BeanWrapperImpl;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.loadbalancer.support.LoadBalancerClientFactory;
 import org.springframework.cloud.zookeeper.serviceregistry.ZookeeperAutoServiceRegistration;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.PropertySource;
 import org.springframework.core.env.StandardEnvironment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 
 import static io.roster.discovery.spring.nacos.Settings.NACOS;
 import static io.roster.discovery.spring.nacos.Settings.ZOOKEEPER;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 /**
- * Tests the warnings beside Nacos's real starter. Its registration is excluded, and
- * nothing looks up a service, so its client never connects.
+ * Tests the checks beside Nacos's real starter. It never registers, and nothing looks up
+ * a service, so its client never connects.
  */
 @ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
-class NacosWarningsTests {
+class NacosChecksTests {
 
 	private static final String BALANCER = "spring.cloud.loadbalancer.nacos.enabled=true";
 
 	private static final String[] TRAPS = { NACOS + "group=PROD", NACOS + "service=billing", NACOS + "ip=127.0.0.2",
 			NACOS + "port=7001", NACOS + "instanceEnabled=false", NACOS + "metadata.version=secret-2", BALANCER };
+
+	private static final String[] HARMLESS = { NACOS + "service=billing", NACOS + "metadata.version=secret-2",
+			BALANCER };
 
 	private static LocalEnsemble ensemble;
 
@@ -56,21 +64,33 @@ class NacosWarningsTests {
 		ensemble.close();
 	}
 
+	@ParameterizedTest
+	@CsvSource({ "group=PROD, roster.discovery.single-environment=true",
+			"register-enabled=false, discovery.register=false",
+			"instanceEnabled=false, discovery.initial-status=OUT_OF_SERVICE",
+			"ip=127.0.0.2, discovery.instance-host=127.0.0.2", "port=7001, discovery.instance-port=7001" })
+	void aSettingThatWouldMisrouteCallsFailsTheStart(String setting, String remedy) {
+		SpringApplication application = application(
+				new String[] { NACOS + setting, "spring.main.lazy-initialization=true" });
+		// Lets Roster choose the address, as by default.
+		application.addInitializers((context) -> {
+			PropertySource<?> defaults = context.getEnvironment().getPropertySources().get("defaultProperties");
+			((MapPropertySource) Objects.requireNonNull(defaults)).getSource().remove(ZOOKEEPER + "instance-host");
+		});
+		assertThatThrownBy(application::run).hasStackTraceContaining(remedy);
+	}
+
 	@Test
 	void eachWarningComesOnceWithItsRemedy(CapturedOutput output) {
-		try (ConfigurableApplicationContext context = application(TRAPS, "spring.main.lazy-initialization=true")
+		try (ConfigurableApplicationContext context = application(HARMLESS, "spring.main.lazy-initialization=true")
 			.run()) {
 			ZookeeperAutoServiceRegistration registration = context.getBean(ZookeeperAutoServiceRegistration.class);
 			registration.stop();
 			registration.start();
-			assertThat(warnings(output, "environment")).singleElement().asString().contains("group=PROD", "chroot");
 			assertThat(warnings(output, "loadbalancer")).singleElement().asString().contains("Remove " + BALANCER);
-			assertThat(warnings(output, "registration")).singleElement()
-				.asString()
-				.contains("spring.application.name=billing", ZOOKEEPER + "instance-host=127.0.0.2",
-						ZOOKEEPER + "instance-port=7001", ZOOKEEPER + "initial-status=OUT_OF_SERVICE",
-						"metadata version:")
-				.doesNotContain("secret-2");
+			assertThat(warnings(output, "registration")).satisfiesExactly(
+					(name) -> assertThat(name).contains("spring.application.name=billing"),
+					(metadata) -> assertThat(metadata).contains("metadata version.").doesNotContain("secret-2"));
 			assertThat(balancer(context)).isEqualTo("NacosLoadBalancer");
 		}
 	}
@@ -94,23 +114,26 @@ class NacosWarningsTests {
 		}
 	}
 
-	@Test
-	void environmentVariablesCountAsTheyDoForNacos(CapturedOutput output) {
+	@ParameterizedTest
+	@CsvSource({ "NAMESPACE, staging, namespace", "REGISTERENABLED, off, register-enabled" })
+	void environmentVariablesCountAsTheyDoForNacos(String variable, String value, String key) {
 		StandardEnvironment environment = new StandardEnvironment();
 		environment.getPropertySources()
 			.addFirst(new SystemEnvironmentPropertySource("test-systemEnvironment",
-					Map.of("SPRING_CLOUD_NACOS_DISCOVERY_NAMESPACE", "staging",
-							"SPRING_CLOUD_NACOS_DISCOVERY_REGISTERENABLED", "off")));
+					Map.of("SPRING_CLOUD_NACOS_DISCOVERY_" + variable, value)));
 		SpringApplication application = application(new String[0]);
 		application.setEnvironment(environment);
-		try (ConfigurableApplicationContext context = application.run()) {
-			BeanWrapperImpl nacos = new BeanWrapperImpl(context.getBean("nacosProperties"));
-			assertThat(nacos.getPropertyValue("namespace")).isEqualTo("staging");
-			assertThat(nacos.getPropertyValue("registerEnabled")).isEqualTo(false);
-			assertThat(warnings(output, "environment")).singleElement().asString().contains("namespace=staging");
-			assertThat(warnings(output, "registration")).singleElement()
-				.asString()
-				.contains(ZOOKEEPER + "register=false");
+		assertThatThrownBy(application::run).hasStackTraceContaining(NACOS + key + " with value '" + value + "'");
+	}
+
+	@Test
+	void anInstanceInALaneStartsOnlyIfItStaysOutOfNacos() {
+		String[] laptop = { Neighbours.NACOS_REGISTRATION, "roster.lane=anna",
+				NACOS + "graceful-shutdown-wait-time=0" };
+		assertThatThrownBy(application(laptop)::run).hasStackTraceContaining("at Nacos as billing-app")
+			.hasStackTraceContaining(NACOS + "register-enabled=false");
+		try (ConfigurableApplicationContext context = application(laptop, NACOS + "register-enabled=false").run()) {
+			await().until(() -> !instances(context, "billing-app@anna").isEmpty());
 		}
 	}
 
@@ -125,13 +148,10 @@ class NacosWarningsTests {
 	}
 
 	@Test
-	void aDecisionAboutTheRegistrationOrAnOwnRootNeedsNoWarning(CapturedOutput output) {
-		for (String register : List.of("true", "false")) {
-			application(new String[] { NACOS + "register-enabled=false", ZOOKEEPER + "register=" + register,
-					NACOS + "group=PROD", "roster.discovery.root=/prod-servers" })
-				.run()
-				.close();
-		}
+	void anApplicationWithRostersOwnPropertiesStarts(CapturedOutput output) {
+		String[] nacos = { NACOS + "register-enabled=false", NACOS + "group=PROD" };
+		application(nacos, ZOOKEEPER + "register=true", "roster.discovery.root=/prod-servers").run().close();
+		application(nacos, ZOOKEEPER + "register=false", "roster.discovery.single-environment=true").run().close();
 		assertNoWarning(output);
 	}
 
@@ -149,7 +169,7 @@ class NacosWarningsTests {
 	 */
 	@Test
 	void aValueThatAWarningCannotReadDoesNotFailTheStart() {
-		try (ConfigurableApplicationContext context = application(TRAPS, "spring.cloud.loadbalancer.enabled=never")
+		try (ConfigurableApplicationContext context = application(HARMLESS, "spring.cloud.loadbalancer.enabled=never")
 			.run()) {
 			assertThat(context.isRunning()).isTrue();
 		}
