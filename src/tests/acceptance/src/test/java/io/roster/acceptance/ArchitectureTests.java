@@ -104,6 +104,7 @@ class ArchitectureTests {
 			entry("discovery.spring.loadbalancer.redirect.ClientPair",
 					"repeats a user's calls of setters on a second client"),
 			entry("discovery.spring.loadbalancer.feign.FailoverFeignClient", "reads settings that have no getter"),
+			entry("discovery.spring.loadbalancer.feign.FeignLibrary", "finds the client inside a user's wrapper"),
 			entry("discovery.spring.proxy.SubclassProxies", "checks that a class has a constructor for a subclass"),
 			entry("ensemble.CatchUpWatch", "only the phases of the server show that a leader has reached initLimit"),
 			entry("ensemble.EmbeddedMember", "reports the errors of a member's configuration"),

@@ -28,21 +28,23 @@ class LaneBesideOtherRegistryIT {
 	Path folder;
 
 	@ParameterizedTest
-	@CsvSource({
-			"spring.cloud.consul.discovery.register=false, Eureka as shop, eureka.client.register-with-eureka=false",
-			"eureka.client.register-with-eureka=false, Consul as shop, spring.cloud.consul.discovery.register=false" })
-	void aNameWithoutTheLaneFailsTheStart(String otherIsOff, String place, String remedy) {
+	@CsvSource({ "spring.cloud.consul.enabled=false, Eureka, eureka.client.register-with-eureka=false",
+			"eureka.client.enabled=false, Consul, spring.cloud.consul.discovery.register=false" })
+	void aNameWithoutTheLaneFailsTheStartUntilTheRegistrationIsOff(String otherIsOff, String registry, String remedy) {
 		// Eureka's virtual address still lacks the lane.
 		try (RunningApplication laptop = laptop(otherIsOff, "eureka.instance.appname=shop@anna")) {
 			laptop.awaitEnd();
-			assertThat(laptop.output()).contains("APPLICATION FAILED TO START", place + ",", remedy);
+			assertThat(laptop.output()).contains("APPLICATION FAILED TO START", "at " + registry + " as shop,", remedy);
+		}
+		try (RunningApplication laptop = laptop(otherIsOff, remedy)) {
+			assertThat(laptop.awaitReady().output()).contains("This instance is in a lane");
 		}
 	}
 
 	@Test
 	void namesWithTheLaneStart() {
 		try (RunningApplication laptop = laptop("eureka.instance.appname=shop@anna",
-				"eureka.instance.virtual-host-name=shop@anna", "spring.cloud.consul.discovery.register=false")) {
+				"eureka.instance.virtual-host-name=shop@anna", "spring.cloud.consul.enabled=false")) {
 			assertThat(laptop.awaitReady().output()).contains("Registering application SHOP@ANNA");
 		}
 	}
