@@ -5,4 +5,3 @@ roster:
   locks:
     client:
       urls: http://lock-service:8770
-      own-tasks: true

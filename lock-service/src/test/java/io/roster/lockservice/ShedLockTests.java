@@ -5,10 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.TaskScope;
@@ -22,11 +24,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
-import org.junit.jupiter.api.parallel.ResourceLock;
-import org.junit.jupiter.api.parallel.Resources;
-
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
@@ -109,19 +106,42 @@ class ShedLockTests {
 	}
 
 	@Test
-	@ExtendWith(OutputCaptureExtension.class)
-	@ResourceLock(Resources.SYSTEM_OUT)
-	void anApplicationThatLosesALockToAnotherWarnsOnce(CapturedOutput output) {
-		try (LockClient orders = replica.client(TaskScope.shared("orders"));
-				LockClient billing = replica.client(TaskScope.shared("billing"))) {
-			SimpleLock lock = lock(new RosterLockProvider(orders), LONG, Duration.ZERO).orElseThrow();
-			for (LockClient loser : List.of(orders, billing, billing)) {
-				assertThat(lock(new RosterLockProvider(loser), LONG, Duration.ZERO)).isEmpty();
+	void applicationsThatAreDueAtOnceAllRun() {
+		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
+				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
+			for (int i = 0; i < 20; i++) {
+				var first = CompletableFuture
+					.supplyAsync(() -> lock(new RosterLockProvider(orders), LONG, Duration.ZERO));
+				SimpleLock second = lock(new RosterLockProvider(billing), LONG, Duration.ZERO).orElseThrow();
+				first.join().orElseThrow().unlock();
+				second.unlock();
 			}
-			lock.unlock();
 		}
-		assertThat(output.getAll()).containsOnlyOnce("has taken '" + this.name)
-			.contains("The application billing skips", "because the application orders");
+	}
+
+	@Test
+	void anOwnTaskExcludesOtherCodeByBothNamesAndKeepsOnlyItsOwn() throws InterruptedException {
+		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"))) {
+			RosterLockProvider provider = new RosterLockProvider(orders);
+			HeldLock request = this.client.acquire(this.name);
+			assertThat(lock(provider, LONG, LONG)).isEmpty();
+			request.close();
+
+			SimpleLock lock = lock(provider, LONG, Duration.ZERO).orElseThrow().extend(LONG, LONG).orElseThrow();
+			assertThat(this.client.tryAcquire(this.name)).isEmpty();
+			lock.unlock();
+
+			assertThat(this.client.tryAcquire(this.name)).isPresent();
+			assertThat(this.client.tryAcquire("orders:" + this.name)).isEmpty();
+		}
+	}
+
+	@Test
+	void anApplicationWithoutANameRunsNoTask() {
+		try (LockClient unnamed = replica.client(TaskScope.unnamed())) {
+			assertThatIllegalStateException().isThrownBy(() -> lock(new RosterLockProvider(unnamed), LONG, LONG))
+				.withMessageContainingAll(this.name, "Set spring.application.name");
+		}
 	}
 
 	@Test

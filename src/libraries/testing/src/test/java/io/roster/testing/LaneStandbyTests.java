@@ -65,7 +65,7 @@ class LaneStandbyTests {
 		Stream<String> inherited = Stream.of("spring.cloud.zookeeper.connect-string", "roster.locks.client.urls")
 			.map((property) -> "--" + property + "=" + this.environment.getRequiredProperty(property));
 		return new SpringApplicationBuilder(BikesApplication.class, Jobs.class).web(WebApplicationType.NONE)
-			.properties("roster.locks.leader-election.locks=boss")
+			.properties("roster.locks.leader-election.locks=boss", "spring.application.name=bikes")
 			.run(Stream.concat(inherited, Stream.of(arguments)).toArray(String[]::new));
 	}
 

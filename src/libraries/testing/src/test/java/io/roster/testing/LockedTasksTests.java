@@ -14,11 +14,15 @@ import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import io.roster.ensemble.TcpProxy;
 import io.roster.locks.Mode;
+import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LeaseLimit;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockClientBuilder;
 import io.roster.locks.client.TaskClaims;
+import io.roster.locks.spring.CurrentLock;
 import io.roster.locks.spring.LockClientAutoConfiguration;
+import io.roster.locks.spring.LockClientBuilderCustomizer;
 import io.roster.locks.spring.WithLock;
 import io.roster.locks.spring.WithLockAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
@@ -48,6 +52,7 @@ import org.springframework.scheduling.config.Task;
 import org.springframework.scheduling.support.CronTrigger;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /** Locked tasks beside other tasks, and during an outage of the lock service. */
@@ -113,7 +118,7 @@ class LockedTasksTests {
 
 	@Test
 	void anUnambiguousTaskSharesItsClaimsWithEarlierReleases() throws InterruptedException {
-		String stored = "task:Importer.load:%08x".formatted(("[" + this.name + "] PT0S").hashCode());
+		String stored = "task:shop:Importer.load:%08x".formatted(("[shop:" + this.name + "] PT0S").hashCode());
 		assertThat(TaskClaims.claim(this.locks, stored, START.plusSeconds(60))).isTrue();
 		ManualScheduler scheduler = scheduler(start(OrderImporter.class));
 		scheduler.fire("load");
@@ -198,19 +203,47 @@ class LockedTasksTests {
 	}
 
 	@Test
-	void keepAtLeastStillKeepsOthersOutDuringThePeriod() throws InterruptedException {
+	void keepAtLeastKeepsOnlyTheLockOfTheApplication() throws InterruptedException {
 		scheduler(start(Kept.class)).fire("load");
-		assertThat(this.locks.tryAcquire(this.name)).isEmpty();
+		assertThat(this.locks.tryAcquire("shop:" + this.name)).isEmpty();
+		this.locks.tryAcquire(this.name).orElseThrow().close();
 	}
 
 	@Test
 	void onlyTheInstanceWithTheClaimReportsABusyLock(CapturedOutput output) throws InterruptedException {
-		var fleet = List.of(start(Importer.class), start(Importer.class));
+		var fleet = List.of(start(Impatient.class), start(Impatient.class));
 		try (HeldLock unused = this.locks.acquire(this.name)) {
 			fleet.forEach((instance) -> scheduler(instance).fire("load"));
 		}
 		assertThat(fleet).map((instance) -> skipped(instance, "BUSY")).containsExactly(1.0, 0.0);
 		assertThat(output.getAll()).containsOnlyOnce("which this instance has claimed: lock " + this.name);
+	}
+
+	@Test
+	void aWaitForABusyLockOutlastsAnOutage() throws InterruptedException {
+		var instance = start(Importer.class);
+		try (HeldLock unused = this.locks.acquire(this.name)) {
+			scheduler(instance).fire("load");
+			this.network.cut();
+			await().until(() -> !instance.getBean(LockClient.class).isReachable());
+		}
+		this.network.mend();
+		await().atMost(Duration.ofMinutes(1)).until(() -> this.runs.size() == 1);
+	}
+
+	@Test
+	void aTaskThatHasSeenItsLossEndsNormally() {
+		scheduler(start(Watchful.class, ShortTtl.class)).fire("load");
+		assertThat(this.runs).hasSize(1);
+	}
+
+	@Test
+	void aRateThatOutlastsItsClaimFailsTheStart() {
+		assertThatIllegalStateException().isThrownBy(() -> start(Weekly.class))
+			.withMessageContainingAll("Weekly.load", "Use a cron");
+		scheduler(start(Daily.class)).fire("load");
+		scheduler(start(WeeklyReader.class)).fire("load");
+		assertThat(this.runs).hasSize(2);
 	}
 
 	@Test
@@ -268,9 +301,12 @@ class LockedTasksTests {
 	private AnnotationConfigApplicationContext start(Class<?>... beans) {
 		var instance = new AnnotationConfigApplicationContext();
 		this.instances.add(instance);
-		TestPropertyValues.of("roster.locks.client.urls=http://" + this.network.connectString(), "job=" + this.name)
+		TestPropertyValues
+			.of("roster.locks.client.urls=http://" + this.network.connectString(), "job=" + this.name,
+					"spring.application.name=shop")
 			.applyTo(instance);
 		instance.registerBean(ManualScheduler.class, () -> new ManualScheduler(START));
+		instance.registerBean(Network.class, () -> new Network(this.network));
 		instance.registerBean(Runs.class, () -> new Runs(this.runs));
 		for (int i = 0; i < beans.length; i++) {
 			instance.registerBean("bean" + i, beans[i]);
@@ -278,6 +314,9 @@ class LockedTasksTests {
 		instance.register(LockClientAutoConfiguration.class, WithLockAutoConfiguration.class, Starter.class);
 		instance.refresh();
 		return instance;
+	}
+
+	record Network(TcpProxy proxy) {
 	}
 
 	record Runs(List<String> beans) {
@@ -384,6 +423,75 @@ class LockedTasksTests {
 	static class Reader extends Job {
 
 		@Scheduled(cron = EACH_MINUTE)
+		@WithLock(value = "${job}", mode = Mode.SHARED)
+		public void load() {
+			ran();
+		}
+
+	}
+
+	static class Impatient extends Job {
+
+		@Scheduled(cron = EACH_MINUTE)
+		@WithLock(value = "${job}", maxWait = "0s")
+		public void load() {
+			ran();
+		}
+
+	}
+
+	static class Watchful extends Job {
+
+		@Autowired
+		private LockClient client;
+
+		@Autowired
+		private Network network;
+
+		@Scheduled(cron = EACH_MINUTE)
+		@WithLock("${job}")
+		public void load() {
+			HeldLock lock = CurrentLock.get();
+			this.network.proxy().cut();
+			await().until(() -> this.client.heldLocks().isEmpty() && !lock.isHeld());
+			this.network.proxy().mend();
+			ran();
+		}
+
+	}
+
+	static class ShortTtl implements LockClientBuilderCustomizer {
+
+		@Override
+		public void customize(LockClientBuilder builder) {
+			builder.defaults(AcquireOptions.defaults().withTtl(Duration.ofSeconds(3)));
+		}
+
+	}
+
+	static class Daily extends Job {
+
+		@Scheduled(fixedRateString = "24h")
+		@WithLock("${job}")
+		public void load() {
+			ran();
+		}
+
+	}
+
+	static class Weekly extends Job {
+
+		@Scheduled(fixedRateString = "7d")
+		@WithLock("${job}")
+		public void load() {
+			ran();
+		}
+
+	}
+
+	static class WeeklyReader extends Job {
+
+		@Scheduled(fixedRateString = "7d")
 		@WithLock(value = "${job}", mode = Mode.SHARED)
 		public void load() {
 			ran();

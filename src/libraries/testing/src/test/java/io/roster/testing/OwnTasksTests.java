@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CopyOnWriteArrayList;
 
+import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
@@ -17,36 +18,31 @@ import io.roster.locks.spring.WithLockAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.system.CapturedOutput;
-import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.annotation.SchedulingConfigurer;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatException;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Several applications with the same scheduled task. */
 @SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE,
 		properties = "spring.cloud.zookeeper.enabled=false")
 @EmbeddedRoster
-@ExtendWith(OutputCaptureExtension.class)
 @Tag("slow")
 class OwnTasksTests {
 
 	private static final Instant START = Instant.parse("2020-01-01T00:00:00Z");
 
-	private static final String OWN = "roster.locks.client.own-tasks=true";
-
-	private static final String WARNING = "skips a run of a scheduled task";
+	private static final String SHARED = "roster.locks.client.own-tasks=false";
 
 	private final String lock = UUID.randomUUID().toString();
 
@@ -66,54 +62,27 @@ class OwnTasksTests {
 	}
 
 	@Test
-	void eachApplicationRunsItsOwnTaskOnce(CapturedOutput output) {
-		fire("relay", start("orders", OWN), start("orders", OWN), start("billing", OWN), start("billing", OWN));
+	void eachApplicationRunsItsOwnTaskOnce() {
+		fire("relay", start("orders"), start("orders"), start("billing"), start("billing"));
 
 		assertThat(this.runs).containsExactly("orders", "billing");
-		assertThat(output).doesNotContain(WARNING);
 	}
 
 	@Test
-	void anApplicationThatLosesASharedTaskWarnsOnce(CapturedOutput output) {
-		ApplicationContext orders = start("orders");
-		ApplicationContext billing = start("billing");
+	void keepAtLeastDoesNotHoldUpAnotherApplication() {
+		fire("keep", start("orders"), start("billing"));
 
-		fire("relay", orders, billing, orders, billing);
-
-		assertThat(this.runs).containsExactly("orders", "orders");
-		assertThat(output.getAll()).containsOnlyOnce(WARNING)
-			.contains("The application billing skips", "the application orders has taken 'task:Outbox.relay:", OWN);
+		assertThat(this.runs).containsExactly("orders", "billing");
 	}
 
 	@Test
-	void instancesAndLanesOfOneApplicationDoNotWarn(CapturedOutput output) {
-		fire("relay", start("orders"), start("orders"), start("orders", "roster.lane=blue"),
-				start("orders", "roster.lane=green", "roster.locks.client.lead-in-lane=true"));
-
-		assertThat(this.runs).hasSize(1);
-		assertThat(output).doesNotContain(WARNING);
-	}
-
-	@Test
-	void claimsWithoutAnApplicationAreSharedWithoutAWarning(CapturedOutput output) {
-		ApplicationContext unnamed = start("");
-		ApplicationContext orders = start("orders");
+	void applicationsShareATaskOnPurposeEvenWithoutAName() {
+		ApplicationContext unnamed = start("", SHARED);
+		ApplicationContext orders = start("orders", SHARED);
 
 		fire("relay", unnamed, orders, orders, unnamed);
 
 		assertThat(this.runs).containsExactly("", "orders");
-		assertThat(output).doesNotContain(WARNING);
-	}
-
-	@Test
-	void anApplicationWarnsIfAnotherTaskHoldsItsLock(CapturedOutput output) {
-		ApplicationContext billing = start("billing");
-
-		start("orders").getBean(Outbox.class).keep();
-		fire("relay", billing);
-
-		assertThat(this.runs).isEmpty();
-		assertThat(output).contains("the application orders has taken '" + this.lock + "'");
 	}
 
 	@Test
@@ -121,64 +90,71 @@ class OwnTasksTests {
 		String application = "x".repeat(3000);
 		String owner = "roster.locks.client.owner=ann";
 
-		fire("relay", start(application, owner), start(application, owner), start(application, owner, OWN));
+		fire("relay", start(application, owner), start(application, owner), start(application, owner, SHARED));
 
 		assertThat(this.runs).hasSize(2);
 	}
 
 	@Test
-	void aDirectCallTakesTheLockOfTheTaskButAnOrdinaryMethodDoesNot(CapturedOutput output) throws InterruptedException {
-		Outbox outbox = start("orders", OWN).getBean(Outbox.class);
+	void aDirectCallNeedsBothNamesAndAnOrdinaryMethodOnlyItsOwn() throws InterruptedException {
+		Outbox outbox = start("Billing Service").getBean(Outbox.class);
 
-		try (HeldLock unused = this.locks.acquire("orders:" + this.lock)) {
+		try (HeldLock unused = this.locks.acquire(this.lock)) {
+			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(outbox::relay);
+		}
+		try (HeldLock unused = this.locks.acquire("Billing+Service:" + this.lock, noWait())) {
 			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(outbox::relay);
 			outbox.clear();
 		}
 
 		assertThat(this.runs).containsExactly("cleared");
-		assertThat(output.getAll()).containsOnlyOnce("Outbox.clear does not exclude the scheduled task");
 	}
 
 	@Test
-	void theWarningGivesTheRealNameOfTheTasksLock(CapturedOutput output) throws InterruptedException {
-		Outbox outbox = start("Billing Service", OWN).getBean(Outbox.class);
-
-		assertThat(output.getAll()).contains("use 'Billing+Service:${job}'");
-		try (HeldLock unused = this.locks.acquire("Billing+Service:" + this.lock)) {
-			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(outbox::relay);
-		}
+	void aScheduledTaskNeedsTheNameOfTheApplication() {
+		assertThatIllegalStateException().isThrownBy(() -> start(""))
+			.withMessageContainingAll("Outbox.", "Set spring.application.name", SHARED);
 	}
 
 	@Test
-	void theSettingNeedsTheNameOfTheApplication() {
-		assertThatException().isThrownBy(() -> start("", OWN)).withMessageContaining("Set spring.application.name");
+	void anApplicationThatSchedulesNoLockedTaskNeedsNoName() {
+		Outbox outbox = start("", "relay=-", "retry=", "never=-").getBean(Outbox.class);
+
+		outbox.clear();
+		outbox.relay();
+
+		assertThat(this.runs).containsExactly("cleared", "");
 	}
 
 	@Test
 	void instancesWithAndWithoutTheSettingBothRunAnOccurrence() {
-		fire("relay", start("orders"), start("orders", OWN));
+		fire("relay", start("orders", SHARED), start("orders"));
 
 		assertThat(this.runs).hasSize(2);
 	}
 
 	@Test
 	void aSwitchBetweenTwoOccurrencesOfACronRepeatsNoRun() {
-		try (AnnotationConfigApplicationContext old = start("orders")) {
+		try (AnnotationConfigApplicationContext old = start("orders", SHARED)) {
 			fire("relay", old);
 		}
-		ApplicationContext switched = startAt(START.plusSeconds(70), "orders", OWN);
+		ApplicationContext switched = startAt(START.plusSeconds(70), "orders");
 
 		// The first run is the next occurrence, which a later instance finds claimed.
-		fire("relay", switched, startAt(START.plusSeconds(110), "orders", OWN));
+		fire("relay", switched, startAt(START.plusSeconds(110), "orders"));
 
 		assertThat(this.runs).hasSize(2);
 	}
 
 	@Test
 	void aSwitchWithinAPeriodOfAFixedRateRepeatsItsRun() {
-		fire("retry", start("orders"), startAt(START.plus(Duration.ofMinutes(10)), "orders", OWN));
+		fire("retry", start("orders", SHARED), startAt(START.plus(Duration.ofMinutes(10)), "orders"));
 
 		assertThat(this.runs).hasSize(2);
+	}
+
+	private AcquireOptions noWait() {
+		return this.locks.defaults().withMaxWait(Duration.ZERO);
 	}
 
 	private static void fire(String method, ApplicationContext... instances) {
@@ -199,6 +175,8 @@ class OwnTasksTests {
 			.and(properties)
 			.applyTo(instance);
 		instance.registerBean(ManualScheduler.class, () -> new ManualScheduler(now));
+		instance.registerBean(SchedulingConfigurer.class,
+				() -> (tasks) -> tasks.setScheduler(instance.getBean(ManualScheduler.class)));
 		instance.registerBean(Outbox.class, () -> new Outbox(application, this.runs));
 		instance.register(LockClientAutoConfiguration.class, WithLockAutoConfiguration.class, Scheduling.class);
 		instance.refresh();
@@ -221,21 +199,22 @@ class OwnTasksTests {
 			this.runs = runs;
 		}
 
-		@Scheduled(cron = "0 * * * * *")
+		@Scheduled(cron = "${relay:0 * * * * *}")
 		@WithLock("${job}")
 		void relay() {
 			this.runs.add(this.application);
 		}
 
-		@Scheduled(fixedRateString = "1h")
+		@Scheduled(fixedRateString = "${retry:1h}", cron = "${never:}")
 		@WithLock("${job}")
 		void retry() {
 			this.runs.add(this.application);
 		}
 
-		@Scheduled(cron = "0 * * * * *")
+		@Scheduled(cron = "${relay:0 * * * * *}")
 		@WithLock(value = "${job}", keepAtLeast = "10m")
 		void keep() {
+			this.runs.add(this.application);
 		}
 
 		@WithLock("${job}")

@@ -157,7 +157,9 @@ class ScheduledTasksTests {
 	@Tag("slow")
 	void aRefreshedBeanRunsByItsNewCronOnARealScheduler() {
 		try (var instance = new AnnotationConfigApplicationContext()) {
-			TestPropertyValues.of("roster.locks.client.urls=" + this.urls, "job=" + this.name, "cron=@yearly")
+			TestPropertyValues
+				.of("roster.locks.client.urls=" + this.urls, "job=" + this.name, "cron=@yearly",
+						"spring.application.name=shop")
 				.applyTo(instance);
 			instance.register(RefreshScope.class, Export.class, LockClientAutoConfiguration.class,
 					WithLockAutoConfiguration.class);
@@ -185,7 +187,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
-	void aDirectCallRunsOrFailsAndTheSchedulerSkipsABusyLock() throws InterruptedException {
+	void aDirectCallRunsOrFailsAndTheSchedulerWaitsForABusyLock() throws InterruptedException {
 		var instance = start(START);
 		Jobs jobs = instance.getBean(Jobs.class);
 		fire(instance, "cron");
@@ -195,8 +197,9 @@ class ScheduledTasksTests {
 		try (HeldLock unused = this.locks.acquire(this.name)) {
 			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(jobs::cron);
 			fire(instance, "cron");
+			assertThat(this.runs).hasValue(3);
 		}
-		assertThat(this.runs).hasValue(3);
+		await().until(() -> this.runs.get() == 4);
 	}
 
 	@Test
@@ -220,7 +223,8 @@ class ScheduledTasksTests {
 	private AnnotationConfigApplicationContext start(Instant clock, String... properties) {
 		var instance = new AnnotationConfigApplicationContext();
 		this.instances.add(instance);
-		TestPropertyValues.of("roster.locks.client.urls=" + this.urls, "job=" + this.name)
+		TestPropertyValues
+			.of("roster.locks.client.urls=" + this.urls, "job=" + this.name, "spring.application.name=shop")
 			.and(properties)
 			.applyTo(instance);
 		instance.registerBean(ManualScheduler.class, () -> new ManualScheduler(clock));

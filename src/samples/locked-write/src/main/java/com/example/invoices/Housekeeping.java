@@ -30,7 +30,7 @@ class Housekeeping {
 		this.mailer.send("Open alerts");
 	}
 
-	// Shares its lock with another task, so it waits if that task still runs.
+	// Waits for one minute at most, and is then skipped.
 	@Scheduled(cron = "0 30 4 * * *")
 	@WithLock(value = "subscriptions", maxWait = "1m")
 	void sendReceipts() {

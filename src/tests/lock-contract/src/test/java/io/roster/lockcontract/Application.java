@@ -27,8 +27,9 @@ final class Application {
 	static ConfigurableApplicationContext start(Settings settings, List<Class<?>> beans, String... properties) {
 		AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext();
 		TestPropertyValues
-			.of("lock=" + settings.lock(), "roster.locks.client.urls=" + settings.lockService(),
-					"roster.locks.client.ttl=" + Settings.TTL, "roster.locks.client.wait=" + Settings.BOUND)
+			.of("spring.application.name=billing", "lock=" + settings.lock(),
+					"roster.locks.client.urls=" + settings.lockService(), "roster.locks.client.ttl=" + Settings.TTL,
+					"roster.locks.client.wait=" + Settings.BOUND)
 			.and(properties)
 			.applyTo(context);
 		context.registerBean(Settings.class, () -> settings);

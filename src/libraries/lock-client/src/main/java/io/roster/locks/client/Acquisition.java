@@ -2,6 +2,7 @@ package io.roster.locks.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -23,6 +24,8 @@ final class Acquisition {
 	private final LockClient client;
 
 	private volatile LeaseCalls requests;
+
+	private final Consumer<List<String>> holdersListener;
 
 	/**
 	 * The ticker value at which the maximum wait ends.
@@ -50,8 +53,11 @@ final class Acquisition {
 	 * Creates an acquisition whose maximum wait starts now. Failed requests are retried
 	 * for the maximum wait or the client's patience, whichever is longer. Nothing is sent
 	 * until {@link #start()} is called.
+	 * @param holdersListener gets the owners that hold the lock, if a request without a
+	 * wait is refused. Must not block
 	 */
-	Acquisition(LockClient client, LeaseCalls requests) {
+	Acquisition(LockClient client, LeaseCalls requests, Consumer<List<String>> holdersListener) {
+		this.holdersListener = holdersListener;
 		this.client = client;
 		this.requests = requests;
 		long wait = requests.options().maxWait().toNanos();
@@ -183,9 +189,7 @@ final class Acquisition {
 		if (!isHeldByOther) {
 			throw response.toException();
 		}
-		if (isTask) {
-			this.client.taskScope().warnIfLostToOtherApplication(this.requests.lock(), response);
-		}
+		this.holdersListener.accept(response.holders().stream().map((holder) -> holder.field("owner").text()).toList());
 		this.result.complete(Optional.empty());
 	}
 

@@ -312,6 +312,17 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
+	 * Acquires one lock or several without blocking, and passes the owners that a refusal
+	 * lists to the listener.
+	 */
+	CompletableFuture<Optional<HeldLock>> tryAcquireAsync(List<String> locks, AcquireOptions options,
+			Consumer<List<String>> holdersListener) {
+		LeaseCalls requests = (locks.size() == 1) ? singleLockCalls(locks.get(0), options)
+				: new LeaseCalls(this, locks, true, options);
+		return completeOnWorker(startAcquisition(requests, holdersListener));
+	}
+
+	/**
 	 * Keeps the caller's callbacks from blocking the thread that reads all responses.
 	 */
 	private CompletableFuture<Optional<HeldLock>> completeOnWorker(CompletableFuture<Optional<HeldLock>> acquisition) {
@@ -347,9 +358,15 @@ public final class LockClient implements AutoCloseable {
 		}
 	}
 
-	/** Tracks the acquisition, so that {@link #close()} can abort it. */
 	private CompletableFuture<Optional<HeldLock>> startAcquisition(LeaseCalls requests) {
-		Acquisition acquisition = new Acquisition(this, requests);
+		return startAcquisition(requests, (holders) -> {
+		});
+	}
+
+	/** Tracks the acquisition, so that {@link #close()} can abort it. */
+	private CompletableFuture<Optional<HeldLock>> startAcquisition(LeaseCalls requests,
+			Consumer<List<String>> holdersListener) {
+		Acquisition acquisition = new Acquisition(this, requests, holdersListener);
 		this.acquisitions.add(acquisition);
 		if (this.closed.get()) {
 			this.acquisitions.remove(acquisition);

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpResponse.ResponseInfo;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 
@@ -184,6 +185,11 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 			return new LockAccessDeniedException(this.status, message);
 		}
 		return new LockRefusedException(this.status, message);
+	}
+
+	/** Returns the holders that the refusal of a busy lock lists. */
+	List<Json> holders() {
+		return this.body.field("holders").elements();
 	}
 
 	/** Returns whether the metadata of the request exceeds the service's limit. */

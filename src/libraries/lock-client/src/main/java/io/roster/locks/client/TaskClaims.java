@@ -129,11 +129,10 @@ public final class TaskClaims {
 		String ownLeaseId = UUID.randomUUID().toString();
 		List<String> obsolete = List.of(ownLeaseId);
 		try {
-			ServiceResponse refusal = retryWhileUnavailable(client, shouldRetry, () -> {
+			List<Json> claims = retryWhileUnavailable(client, shouldRetry, () -> {
 				addClaim(client, leasesPath + ownLeaseId, due, RETENTION, client.taskScope().metadata());
 				return readClaims(client, leasesPath, ownLeaseId);
 			});
-			List<Json> claims = claimsIn(refusal);
 			Json winner = findWinner(claims);
 			if (leaseOf(winner).equals(ownLeaseId)) {
 				// The service hides the lease ids of other principals, so their claims
@@ -147,7 +146,6 @@ public final class TaskClaims {
 			if (dueOf(winner).isAfter(Instant.now().plusSeconds(60))) {
 				log.warn("{} is skipped until {}, which is already claimed. Check the clocks", task, dueOf(winner));
 			}
-			client.taskScope().warnIfLostToOtherApplication(task, refusal);
 			return false;
 		}
 		finally {
@@ -189,10 +187,10 @@ public final class TaskClaims {
 
 	/**
 	 * Sends an exclusive request for a random lease id, whose refusal lists the holders.
-	 * Unlike a view of the lock, that list is never older than the request. Returns a
-	 * refusal with at least one claim.
+	 * Unlike a view of the lock, that list is never older than the request. Returns at
+	 * least one claim.
 	 */
-	private static ServiceResponse readClaims(LockClient client, String leasesPath, String ownLeaseId)
+	private static List<Json> readClaims(LockClient client, String leasesPath, String ownLeaseId)
 			throws InterruptedException {
 		String body = Json.write(Map.of("owner", ownLeaseId, "ttl", client.defaults().ttl(), "wait", Duration.ZERO));
 		for (int i = 0; i < MAX_READ_ATTEMPTS; i++) {
@@ -201,16 +199,13 @@ public final class TaskClaims {
 				throw response.toException();
 			}
 			// A claim that was added or removed during the request may have no owner.
-			List<Json> holders = response.body().field("holders").elements();
-			if (!claimsIn(response).isEmpty() && holders.stream().allMatch((holder) -> holder.has("owner"))) {
-				return response;
+			List<Json> holders = response.holders();
+			List<Json> claims = holders.stream().filter(TaskClaims::isClaim).toList();
+			if (!claims.isEmpty() && holders.stream().allMatch((holder) -> holder.has("owner"))) {
+				return claims;
 			}
 		}
 		throw new LockUnavailableException("the claims in " + leasesPath + " could not be read", null);
-	}
-
-	private static List<Json> claimsIn(ServiceResponse refusal) {
-		return refusal.body().field("holders").elements().stream().filter(TaskClaims::isClaim).toList();
 	}
 
 	private static CompletableFuture<ServiceResponse> send(LockClient client, String method, String path, String body) {

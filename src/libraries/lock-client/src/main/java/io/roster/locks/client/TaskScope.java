@@ -4,19 +4,15 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.LockNames;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Determines whether the scheduled tasks of a client are shared with all applications,
- * which is the default, or belong to one application. This class is thread-safe.
+ * Determines whether the scheduled tasks of a client belong to one application, or are
+ * shared with all applications. This class is immutable.
  * <p>
  * Instances of all releases must compute the same names.
  *
@@ -24,10 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class TaskScope {
 
-	private static final Logger log = LoggerFactory.getLogger(TaskScope.class);
-
-	/** Limits the memory and the log if the names of locks depend on data. */
-	private static final int MAX_WARNINGS = 100;
+	private static final TaskScope UNNAMED = new TaskScope(null, true);
 
 	/** The length of the parts around the task in {@code task:<task>:<hash>}. */
 	private static final int CLAIM_FRAME_LENGTH = "task::00000000".length();
@@ -35,8 +28,6 @@ public final class TaskScope {
 	private final @Nullable String application;
 
 	private final boolean isOwn;
-
-	private final Set<String> warnedLocks = ConcurrentHashMap.newKeySet();
 
 	private TaskScope(@Nullable String application, boolean isOwn) {
 		if (application != null && application.isBlank()) {
@@ -47,10 +38,9 @@ public final class TaskScope {
 	}
 
 	/**
-	 * Creates a scope in which all applications share tasks with the same name. The
-	 * client warns once for each task that it loses to another application.
-	 * @param application the name of the application, or {@code null} if it has none, in
-	 * which case the client does not warn
+	 * Creates a scope in which all applications share tasks with the same name.
+	 * @param application the name that the lock service shows for the tasks that this
+	 * client has claimed, or {@code null} for none
 	 * @return the scope
 	 * @throws IllegalArgumentException if the name is blank
 	 */
@@ -69,7 +59,31 @@ public final class TaskScope {
 	}
 
 	/**
-	 * Returns the name of the lock that a task takes. An application's own lock is
+	 * Returns the scope of an application whose tasks cannot be its own, because it has
+	 * no name. Such an application can take locks, but cannot run tasks.
+	 * @return the scope
+	 */
+	public static TaskScope unnamed() {
+		return UNNAMED;
+	}
+
+	/**
+	 * Checks that a task can run in this scope.
+	 * @param task the name of the task, for the message
+	 * @throws IllegalStateException if this scope is {@link #unnamed()}
+	 */
+	public void requireApplication(String task) {
+		if (this.isOwn && this.application == null) {
+			throw new IllegalStateException(("The scheduled task %s belongs to its application, which has no name. "
+					+ "Set spring.application.name. To share tasks with all other applications, "
+					+ "set roster.locks.client.own-tasks=false")
+				.formatted(task));
+		}
+	}
+
+	/**
+	 * Returns the name of the lock that a task holds besides the declared one. In a
+	 * shared scope, the two are the same. An application's own lock is
 	 * {@code <application>:<name>}, with the application URL-encoded. If that is too long
 	 * for a lock, a digest replaces its end.
 	 * @param name the name of the lock in the task's declaration
@@ -118,22 +132,6 @@ public final class TaskScope {
 
 	Map<String, String> metadata() {
 		return (this.application != null) ? Map.of(AcquireRequest.APPLICATION, this.application) : Map.of();
-	}
-
-	/**
-	 * Warns if the refusal for a task's lock or claims names another application.
-	 */
-	void warnIfLostToOtherApplication(String lock, ServiceResponse refusal) {
-		String winner = refusal.text("application");
-		if (this.isOwn || this.application == null || winner.isEmpty() || winner.equals(this.application)) {
-			return;
-		}
-		if (this.warnedLocks.size() < MAX_WARNINGS && this.warnedLocks.add(lock)) {
-			log.warn("The application {} skips a run of a scheduled task, because the application {} has taken '{}'. "
-					+ "All applications share the names of tasks and locks. If each application must run the task, "
-					+ "set roster.locks.client.own-tasks=true. Further such runs are not logged", this.application,
-					winner.replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?"), lock);
-		}
 	}
 
 }

@@ -1,8 +1,10 @@
 package io.roster.locks.shedlock;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 
+import io.roster.locks.Mode;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
@@ -20,8 +22,11 @@ import net.javacrumbs.shedlock.support.LockException;
  * after this time.
  * <li>If the task finishes before {@code lockAtLeastFor} has elapsed, the lock remains
  * held until then, even if the process has stopped.
- * <li>All applications share the names of locks, unless the client's
- * {@linkplain LockClient#taskScope() scope} gives its application its own tasks.
+ * <li>If the client's {@linkplain LockClient#taskScope() scope} gives its application its
+ * own tasks, that lock is {@code <application>:<name>}. During the run, the task also
+ * holds the name itself, in the mode {@code SHARED}. This excludes other code that takes
+ * the name exclusively, but not the task of another application, which ShedLock would
+ * skip.
  * <li>The clocks of different machines are never compared.
  * <li>{@code extend} can increase the TTL. If the new {@code lockAtMostFor} is shorter,
  * the TTL is unchanged.
@@ -56,6 +61,8 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 	 * {@linkplain LockClient#standBy() standby mode}
 	 * @throws io.roster.locks.client.LockException if the lock service rejects the
 	 * request or cannot be reached, in which case ShedLock does not run the task
+	 * @throws IllegalStateException if the task should belong to an application that has
+	 * no name
 	 * @throws LockException if the thread is interrupted. The interrupt flag remains set
 	 */
 	@Override
@@ -63,14 +70,33 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 		if (this.client.isStandingBy()) {
 			return Optional.empty();
 		}
+		String name = configuration.getName();
+		this.client.taskScope().requireApplication(name);
 		try {
-			Optional<HeldLock> held = this.client.tryAcquire(this.client.taskScope().lockName(configuration.getName()),
-					this.options.withTtl(configuration.getLockAtMostFor()));
-			return held.map((lock) -> new TaskLock(lock, configuration));
+			return acquire(name, this.options.withTtl(configuration.getLockAtMostFor()))
+				.map((leases) -> new TaskLock(leases, configuration));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new LockException("interrupted while lock " + configuration.getName() + " was being acquired", ex);
+		}
+	}
+
+	private Optional<List<HeldLock>> acquire(String name, AcquireOptions options) throws InterruptedException {
+		String ownName = this.client.taskScope().lockName(name);
+		Optional<HeldLock> own = this.client.tryAcquire(ownName, options);
+		if (own.isEmpty() || ownName.equals(name)) {
+			return own.map(List::of);
+		}
+		Optional<HeldLock> written = Optional.empty();
+		try {
+			written = this.client.tryAcquire(name, options.withMode(Mode.SHARED));
+			return written.map((lease) -> List.of(own.get(), lease));
+		}
+		finally {
+			if (written.isEmpty()) {
+				own.get().closeAsync().join();
+			}
 		}
 	}
 

@@ -1,5 +1,6 @@
 package io.roster.locks.shedlock;
 
+import java.util.List;
 import java.util.Optional;
 
 import io.roster.locks.client.HeldLock;
@@ -10,22 +11,22 @@ import net.javacrumbs.shedlock.core.SimpleLock;
 import net.javacrumbs.shedlock.support.LockException;
 
 /**
- * Adapts a {@link HeldLock} to ShedLock's {@link SimpleLock}, and keeps the lock for at
+ * Adapts the leases of a task to ShedLock's {@link SimpleLock}, and keeps the lock for at
  * least {@code lockAtLeastFor}. An instance is valid until ShedLock releases or extends
  * the lock.
  */
 final class TaskLock extends AbstractSimpleLock {
 
-	private final HeldLock held;
+	private final List<HeldLock> leases;
 
 	/**
-	 * Wraps the lock, and arranges for it to be kept for at least {@code lockAtLeastFor}
-	 * from now.
+	 * Wraps the leases, and arranges for the first to be kept for at least
+	 * {@code lockAtLeastFor} from now.
 	 */
-	TaskLock(HeldLock held, LockConfiguration configuration) {
+	TaskLock(List<HeldLock> leases, LockConfiguration configuration) {
 		super(configuration);
-		this.held = held;
-		held.keepAtLeast(configuration.getLockAtLeastFor());
+		this.leases = leases;
+		leases.get(0).keepAtLeast(configuration.getLockAtLeastFor());
 	}
 
 	/**
@@ -34,8 +35,15 @@ final class TaskLock extends AbstractSimpleLock {
 	 */
 	@Override
 	protected void doUnlock() {
+		// The first lease goes last, so that its next holder finds the other one free.
+		for (int i = this.leases.size() - 1; i >= 0; i--) {
+			release(this.leases.get(i));
+		}
+	}
+
+	private static void release(HeldLock lease) {
 		try {
-			this.held.close();
+			lease.close();
 		}
 		catch (LeaseLostException ex) {
 			// ShedLock lets a task outlast lockAtMostFor, and unlocks in a finally block,
@@ -45,16 +53,18 @@ final class TaskLock extends AbstractSimpleLock {
 	}
 
 	/**
-	 * Renews the lease, and raises its TTL to the new {@code lockAtMostFor} if that is
+	 * Renews the leases, and raises their TTL to the new {@code lockAtMostFor} if that is
 	 * longer. The new {@code lockAtLeastFor} replaces the old one, and counts from now.
-	 * @return a new lock for the same lease, or empty if the lease has been lost
+	 * @return a new lock for the same leases, or empty if one has been lost
 	 * @throws LockException if the thread is interrupted. The interrupt flag remains set
 	 */
 	@Override
 	protected Optional<SimpleLock> doExtend(LockConfiguration configuration) {
 		try {
-			this.held.extend(configuration.getLockAtMostFor());
-			return Optional.of(new TaskLock(this.held, configuration));
+			for (HeldLock lease : this.leases) {
+				lease.extend(configuration.getLockAtMostFor());
+			}
+			return Optional.of(new TaskLock(this.leases, configuration));
 		}
 		catch (LeaseLostException ex) {
 			return Optional.empty();

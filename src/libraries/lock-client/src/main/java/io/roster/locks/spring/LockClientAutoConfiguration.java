@@ -21,7 +21,6 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnBooleanProp
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.source.InvalidConfigurationPropertyValueException;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.ssl.SslBundle;
@@ -88,11 +87,7 @@ public final class LockClientAutoConfiguration {
 		if (!properties.ownTasks()) {
 			return TaskScope.shared(application.isBlank() ? null : application);
 		}
-		if (application.isBlank()) {
-			throw new InvalidConfigurationPropertyValueException("roster.locks.client.own-tasks", true,
-					"The application has no name for its own tasks. Set spring.application.name.");
-		}
-		return TaskScope.ownedBy(application);
+		return application.isBlank() ? TaskScope.unnamed() : TaskScope.ownedBy(application);
 	}
 
 	private static void applySslBundle(LockClientBuilder builder, String name, SslBundles bundles) {

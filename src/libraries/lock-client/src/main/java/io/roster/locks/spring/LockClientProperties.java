@@ -34,9 +34,8 @@ import org.springframework.boot.context.properties.bind.Name;
  * addition to the requested wait for the lock
  * @param leadInLane whether an instance that sets roster.lane may become the leader and
  * run locked tasks
- * @param ownTasks whether scheduled tasks belong to this application alone. If true,
- * spring.application.name precedes the lock names of scheduled WithLock methods and of
- * ShedLock. Otherwise, applications with the same task share its runs
+ * @param ownTasks whether scheduled tasks belong to this application alone, which needs
+ * spring.application.name. If false, applications with the same task share its runs
  * @param patience how long to retry a request for a lock while no replica responds. A
  * call with a longer wait keeps trying for that wait
  */
@@ -46,7 +45,7 @@ record LockClientProperties(@DefaultValue("true") boolean enabled,
 		@DefaultValue Ssl ssl, @DefaultValue("30s") Duration ttl, @Name("wait") @DefaultValue("10s") Duration maxWait,
 		@DefaultValue("wait") OnDeadlock onDeadlock, @DefaultValue("true") boolean renewed,
 		@DefaultValue("2s") Duration connectTimeout, @DefaultValue("5s") Duration answerTimeout, boolean leadInLane,
-		boolean ownTasks, @DefaultValue("10s") Duration patience) {
+		@DefaultValue("true") boolean ownTasks, @DefaultValue("10s") Duration patience) {
 
 	/**
 	 * The certificates for https URLs.

@@ -41,6 +41,11 @@ public final class ShedLockAutoConfiguration {
 	}
 
 	@Bean
+	ShedLockNameCheck rosterShedLockNameCheck(ConfigurableListableBeanFactory beans) {
+		return new ShedLockNameCheck(beans);
+	}
+
+	@Bean
 	OtherLockStoreWarning rosterLockProviderWarning(ConfigurableListableBeanFactory beans) {
 		return new OtherLockStoreWarning(LockProvider.class, RosterLockProvider.class, beans);
 	}

@@ -43,9 +43,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * <p>
  * If the method is also {@code @Scheduled} with a cron expression or a fixed rate, each
  * occurrence is identified by its due time and claimed by one instance. The other
- * instances skip that occurrence. All applications share such tasks, unless
- * {@code roster.locks.client.own-tasks} puts the application's name before the lock names
- * of every scheduled method.
+ * instances skip that occurrence. Each application has its own tasks, unless
+ * {@code roster.locks.client.own-tasks} is {@code false}. A scheduled method holds each
+ * lock under two names: the written one, and {@code <application>:<name>}.
  */
 @Documented
 @Reflective
@@ -64,7 +64,9 @@ public @interface WithLock {
 
 	/**
 	 * The maximum time to wait for the lock, such as {@code 500ms}. Defaults to
-	 * {@code roster.locks.client.wait}, or to no wait for a {@code @Scheduled} method.
+	 * {@code roster.locks.client.wait}. A claimed occurrence of a {@code @Scheduled}
+	 * method waits until the next one is due, without a thread, unless {@link #ifBusy()}
+	 * is {@code FAIL}. Other calls of such a method do not wait by default.
 	 * @return a duration or a property placeholder
 	 */
 	String maxWait() default "";
@@ -105,7 +107,7 @@ public @interface WithLock {
 	 * earlier. There is no minimum by default. The value must not exceed
 	 * {@code roster.locks.max-ttl}, which defaults to 24 h. For a scheduled task, a value
 	 * that is no longer than the task's interval is shortened as needed to end before the
-	 * next occurrence.
+	 * next occurrence. A task keeps only {@code <application>:<name>}.
 	 * @return a duration or a property placeholder
 	 */
 	String keepAtLeast() default "";

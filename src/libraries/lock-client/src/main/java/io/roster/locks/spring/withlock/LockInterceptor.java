@@ -17,13 +17,13 @@ import io.roster.locks.Mode;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
-import io.roster.locks.client.TaskClaims;
 import io.roster.locks.spring.withlock.method.LockAnnotation;
 import io.roster.locks.spring.withlock.method.LockedMethod;
 import io.roster.locks.spring.withlock.task.CallOrigin;
 import io.roster.locks.spring.withlock.task.LockedTasks;
 import io.roster.locks.spring.withlock.task.Occurrence;
 import io.roster.locks.spring.withlock.task.TaskDetector;
+import io.roster.locks.spring.withlock.task.TaskLocks;
 import org.aopalliance.intercept.MethodInterceptor;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
@@ -155,19 +155,18 @@ public final class LockInterceptor implements MethodInterceptor {
 			throw new IllegalStateException(
 					"@WithLock on " + method + " cannot work with a mock of LockClient. " + ADVICE_FOR_TESTS);
 		}
-		if (method.isScheduled()) {
-			names = names.stream().map(client.taskScope()::lockName).toList();
-		}
 		warnIfMayRunInEveryInstance(method, origin);
-		boolean isFirstTaskAttempt = false;
-		if (origin.isTask && method.isScheduled()) {
-			isFirstTaskAttempt = origin.beginAttempt();
+		if (!method.isScheduled()) {
+			return new LockedCall(method, names, null, null, false, this.runningCalls.get(), this.observations.get());
 		}
-		Occurrence occurrence = bindOccurrence(method, invocation, origin, names);
+		String beanName = CallOrigin.beanNameOf(invocation);
+		TaskLocks locks = this.tasks.get().locksOf(client, method.method(), beanName, names);
+		boolean isFirstTaskAttempt = origin.isTask && origin.beginAttempt();
+		Occurrence occurrence = bindOccurrence(method, beanName, origin, locks);
 		if (occurrence != null && !occurrence.claim()) {
 			return null;
 		}
-		return new LockedCall(method, names, occurrence, isFirstTaskAttempt, this.runningCalls.get(),
+		return new LockedCall(method, locks.names(), locks, occurrence, isFirstTaskAttempt, this.runningCalls.get(),
 				this.observations.get());
 	}
 
@@ -176,14 +175,13 @@ public final class LockInterceptor implements MethodInterceptor {
 	 * the task. The first binding determines the name under which an occurrence is
 	 * claimed.
 	 */
-	private @Nullable Occurrence bindOccurrence(LockedMethod method, MethodInvocation invocation, CallOrigin origin,
-			List<String> names) {
+	private @Nullable Occurrence bindOccurrence(LockedMethod method, String beanName, CallOrigin origin,
+			TaskLocks locks) {
 		Occurrence occurrence = origin.occurrence;
-		if (occurrence == null || !method.isScheduled() || LockedCall.findCurrent() != null) {
+		if (occurrence == null || LockedCall.findCurrent() != null) {
 			return null;
 		}
-		String beanName = CallOrigin.beanNameOf(invocation);
-		boolean isTaskMethod = occurrence.bind(method, beanName, names, this.runningCalls.get().client,
+		boolean isTaskMethod = occurrence.bind(method, beanName, locks, this.runningCalls.get().client,
 				this.tasks.get());
 		return isTaskMethod ? occurrence : null;
 	}
@@ -192,19 +190,10 @@ public final class LockInterceptor implements MethodInterceptor {
 		if (!origin.isTask || method.mode() == Mode.SHARED || LockedCall.findCurrent() != null) {
 			return;
 		}
-		Occurrence occurrence = origin.occurrence;
-		if (occurrence == null) {
-			warnOnce(method, "the scheduled task that calls it claims no occurrences. "
-					+ "For one run, put @Scheduled with a cron or a fixedRate and @WithLock on the same method");
-		}
-		else if (occurrence.rate().compareTo(TaskClaims.RETENTION) > 0) {
-			warnOnce(method, "its fixedRate is above 24 h. For one run, use a cron");
-		}
-	}
-
-	private void warnOnce(LockedMethod method, String reason) {
-		if (this.warnedMethods.add(method)) {
-			log.warn("{} is only locked, and may run in each instance, because {}", method, reason);
+		if (origin.occurrence == null && this.warnedMethods.add(method)) {
+			log.warn("{} is only locked, and may run in each instance, because the scheduled task that calls it "
+					+ "claims no occurrences. For one run, put @Scheduled with a cron or a fixedRate and @WithLock "
+					+ "on the same method", method);
 		}
 	}
 

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
@@ -31,6 +32,7 @@ import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.method.LockedMethod;
 import io.roster.locks.spring.withlock.task.Occurrence;
 import io.roster.locks.spring.withlock.task.SkippedOccurrences.Reason;
+import io.roster.locks.spring.withlock.task.TaskLocks;
 import org.aopalliance.intercept.MethodInvocation;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +58,9 @@ public final class LockedCall {
 	final RunningWork work = new RunningWork();
 
 	private final List<String> names;
+
+	/** The locks of the task, if the method is scheduled. */
+	private final @Nullable TaskLocks taskLocks;
 
 	/** The occurrence, if the scheduler has called this method. */
 	private final @Nullable Occurrence occurrence;
@@ -91,7 +96,7 @@ public final class LockedCall {
 	/** Whether the work is in a transaction that checks the locks before it commits. */
 	private volatile boolean isCheckedAtCommit;
 
-	private CompletableFuture<Optional<HeldLock>> acquisition = CompletableFuture.completedFuture(Optional.empty());
+	private CompletableFuture<?> acquisition = CompletableFuture.completedFuture(null);
 
 	/**
 	 * A future that completes with whether this call holds all its locks.
@@ -99,19 +104,21 @@ public final class LockedCall {
 	private CompletableFuture<Boolean> granted = CompletableFuture.completedFuture(false);
 
 	/**
-	 * Creates a call with a unique owner name, made of the client's owner, the method
-	 * name and a sequence number. Does not acquire any lock yet.
+	 * Creates a call with a unique owner name, made of the client's owner, the name of
+	 * the method or task, and a sequence number. Does not acquire any lock yet.
 	 */
-	LockedCall(LockedMethod method, List<String> names, @Nullable Occurrence occurrence, boolean isFirstTaskAttempt,
-			RunningCalls runningCalls, ObservationRegistry observations) {
+	LockedCall(LockedMethod method, List<String> names, @Nullable TaskLocks taskLocks, @Nullable Occurrence occurrence,
+			boolean isFirstTaskAttempt, RunningCalls runningCalls, ObservationRegistry observations) {
 		this.method = method;
 		this.names = names;
+		this.taskLocks = taskLocks;
 		this.occurrence = occurrence;
 		this.isFirstTaskAttempt = isFirstTaskAttempt;
 		this.runningCalls = runningCalls;
 		this.observations = observations;
-		this.owner = runningCalls.client.owner() + "/" + method.method().getName() + "#"
-				+ OWNER_COUNTER.incrementAndGet();
+		String caller = (taskLocks != null) ? taskLocks.task() : method.method().getName();
+		String newOwner = runningCalls.client.owner() + "/" + caller + "#" + OWNER_COUNTER.incrementAndGet();
+		this.owner = (occurrence != null) ? occurrence.agreeOnOwner(newOwner) : newOwner;
 	}
 
 	/**
@@ -198,7 +205,7 @@ public final class LockedCall {
 				return false;
 			}
 			if (!mayRun) {
-				onNotGranted(options.maxWait());
+				onNotGranted(options);
 				return false;
 			}
 			// A lock may have been lost while earlier calls had their turn.
@@ -233,13 +240,16 @@ public final class LockedCall {
 		throw new CompletionException(failure);
 	}
 
-	private void onNotGranted(Duration maxWait) {
+	private void onNotGranted(AcquireOptions options) {
 		if (this.ended.isDone()) {
 			reportSkip(Reason.STOPPED, "the wait for its lock was cancelled");
 			return;
 		}
+		if (this.occurrence != null && this.isFirstTaskAttempt && this.occurrence.waitForLocks(options)) {
+			return;
+		}
 		String message = "lock %s of %s was not free within %s".formatted(String.join(", ", this.names), this.method,
-				maxWait);
+				options.maxWait());
 		reportSkip(Reason.BUSY, message);
 		if (!this.method.skipsIfBusy(this.isFirstTaskAttempt)) {
 			throw new LockTimeoutException(message);
@@ -335,17 +345,33 @@ public final class LockedCall {
 	 */
 	private CompletableFuture<Boolean> acquire(List<String> missingNames, AcquireOptions options) {
 		LockClient client = this.runningCalls.client;
+		if (this.taskLocks != null) {
+			return awaitGrant(requestForTask(this.taskLocks, missingNames, options), Function.identity(), missingNames,
+					options);
+		}
 		if (missingNames.size() == 1) {
-			this.acquisition = client.tryAcquireAsync(missingNames.get(0), options);
+			return awaitGrant(client.tryAcquireAsync(missingNames.get(0), options), List::of, missingNames, options);
 		}
-		else {
-			this.acquisition = client.tryAcquireAllAsync(missingNames, options);
+		return awaitGrant(client.tryAcquireAllAsync(missingNames, options), List::of, missingNames, options);
+	}
+
+	private CompletableFuture<Optional<List<HeldLock>>> requestForTask(TaskLocks task, List<String> missingNames,
+			AcquireOptions options) {
+		List<HeldLock> leases = (this.occurrence != null) ? this.occurrence.takeGrant() : null;
+		if (leases != null) {
+			return CompletableFuture.completedFuture(Optional.of(leases));
 		}
+		return task.acquire(missingNames, options);
+	}
+
+	private <T> CompletableFuture<Boolean> awaitGrant(CompletableFuture<Optional<T>> request,
+			Function<T, List<HeldLock>> leases, List<String> missingNames, AcquireOptions options) {
+		this.acquisition = request;
 		Observation waitObservation = createObservation(WAIT_OBSERVATION, missingNames, "failed").start();
 		// Create the observation here, because the thread that starts it has no access to
 		// the parent observation.
 		Observation holdObservation = createObservation(HOLD_OBSERVATION, missingNames, "released");
-		return this.acquisition.handle((lock, failure) -> {
+		return request.handle((lock, failure) -> {
 			if (failure != null) {
 				waitObservation.error(failure).stop();
 				if (failure instanceof CancellationException) {
@@ -357,7 +383,12 @@ public final class LockedCall {
 				waitObservation.lowCardinalityKeyValue("outcome", "busy").stop();
 				return false;
 			}
-			recordGrant(missingNames, new CountedLock(client, lock.get(), options, holdObservation.start()));
+			// The two leases of a task count as one hold.
+			Observation hold = holdObservation.start();
+			for (HeldLock lease : leases.apply(lock.get())) {
+				recordGrant(new CountedLock(this.runningCalls.client, lease, options, hold));
+				hold = Observation.NOOP;
+			}
 			waitObservation.lowCardinalityKeyValue("outcome", "granted").stop();
 			return true;
 		});
@@ -370,7 +401,8 @@ public final class LockedCall {
 			.highCardinalityKeyValue("lock.name", String.join(",", lockNames));
 	}
 
-	private void recordGrant(List<String> acquired, CountedLock hold) {
+	private void recordGrant(CountedLock hold) {
+		List<String> acquired = hold.lock.locks();
 		for (String name : acquired) {
 			addLock(name, hold);
 		}
@@ -379,6 +411,9 @@ public final class LockedCall {
 		// A new lock already has the reference for the first name.
 		for (int i = 1; i < acquired.size(); i++) {
 			hold.retain();
+		}
+		if (this.taskLocks != null && !this.taskLocks.isKept(hold.lock)) {
+			return;
 		}
 		if (this.occurrence != null) {
 			hold.lock.keepAtLeast(this.occurrence.keepAtLeast());
@@ -449,6 +484,10 @@ public final class LockedCall {
 	 * @return the exception for a lost lock whose loss the work has not seen, if any
 	 */
 	@Nullable LeaseLostException findUnseenLoss() {
+		if (this.taskLocks != null && UnseenLoss.isSeen(firstLock())) {
+			// A task has a second lease, which its code cannot ask.
+			return null;
+		}
 		if (this.isCheckedAtCommit) {
 			return null;
 		}

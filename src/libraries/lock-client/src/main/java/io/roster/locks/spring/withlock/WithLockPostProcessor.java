@@ -14,7 +14,6 @@ import io.roster.locks.spring.withlock.method.LockedMethod;
 import io.roster.locks.spring.withlock.method.SelfCalls;
 import io.roster.locks.spring.withlock.method.Warnings;
 import io.roster.locks.spring.withlock.task.CallOrigin;
-import io.roster.locks.spring.withlock.task.SeparatedLockWarning;
 import io.roster.locks.spring.withlock.task.TaskDetector;
 import org.jspecify.annotations.Nullable;
 
@@ -95,7 +94,6 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	public void afterSingletonsInstantiated() {
 		this.usage.searchUncreatedBeans(this::isEligible);
 		List<LockedMethod> methods = this.lockedMethodsByType.values().stream().flatMap(List::stream).toList();
-		Warnings.check(() -> SeparatedLockWarning.check(methods, this.annotation.environment()));
 		Optional<LockedMethod> longestKept = methods.stream().max(Comparator.comparing(LockedMethod::keepAtLeast));
 		if (longestKept.isPresent()) {
 			Warnings.check(() -> KeepAtLeastCheck.start(longestKept.get(), this.annotation.beans()));

@@ -265,9 +265,11 @@ public final class LockedMethod {
 		return this.annotation.getBoolean("callerChoosesDatabase");
 	}
 
-	/** Returns the names of the locks as declared, with placeholders and expressions. */
-	public List<String> declaredNames() {
-		return List.of(this.annotation.getStringArray("value"));
+	/**
+	 * Returns whether a claimed occurrence waits for a busy lock until the next is due.
+	 */
+	public boolean waitsUntilNextOccurrence() {
+		return this.annotation.getString("maxWait").isEmpty() && skipsIfBusy(true);
 	}
 
 	/**

@@ -8,14 +8,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The scheduled time of a task occurrence, which is the same in all instances.
+ * The scheduled time of a task occurrence.
  *
- * @param instant the time at which the occurrence is due
+ * @param instant the time at which the occurrence is due, which is the same in all
+ * instances
  * @param next the time at which the following occurrence is due, or {@code null} if there
  * is none
  * @param rate the fixed rate of the task, or zero for a cron task
+ * @param waitUntil the time at which this instance begins the following occurrence. With
+ * a fixed rate, that is somewhere in the next period
  */
-record DueTime(Instant instant, @Nullable Instant next, Duration rate) {
+record DueTime(Instant instant, @Nullable Instant next, Duration rate, Instant waitUntil) {
 
 	/**
 	 * The maximum delay with which the lock service expires a lease.

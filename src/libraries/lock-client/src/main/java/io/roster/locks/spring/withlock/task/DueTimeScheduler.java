@@ -3,6 +3,7 @@ package io.roster.locks.spring.withlock.task;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ScheduledFuture;
@@ -10,6 +11,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
+import io.roster.locks.client.TaskClaims;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.scheduling.TaskScheduler;
@@ -49,6 +51,7 @@ final class DueTimeScheduler implements TaskScheduler {
 		if (!(trigger instanceof CronTrigger) || !this.tasks.contains(task)) {
 			return this.scheduler.schedule(task, trigger);
 		}
+		this.tasks.requireApplication(task);
 		// A queue is needed: with virtual threads, the scheduler requests the next time
 		// before the current run begins.
 		Queue<DueTime> dueTimes = new ConcurrentLinkedQueue<>();
@@ -57,7 +60,8 @@ final class DueTimeScheduler implements TaskScheduler {
 			Instant due = trigger.nextExecution(context);
 			if (due != null) {
 				Instant next = trigger.nextExecution(new SimpleTriggerContext(due, due, due));
-				dueTimes.add(new DueTime(due, next, Duration.ZERO));
+				Instant waitUntil = Objects.requireNonNullElse(next, due.plus(TaskClaims.RETENTION));
+				dueTimes.add(new DueTime(due, next, Duration.ZERO, waitUntil));
 			}
 			return due;
 		});
@@ -77,12 +81,14 @@ final class DueTimeScheduler implements TaskScheduler {
 	 */
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Instant start, Duration period) {
+		this.tasks.requireClaimableRate(task, period);
 		return submit(task, createFixedRateDueTimes(start, period),
 				(work) -> this.scheduler.scheduleAtFixedRate(work, start, period));
 	}
 
 	@Override
 	public ScheduledFuture<?> scheduleAtFixedRate(Runnable task, Duration period) {
+		this.tasks.requireClaimableRate(task, period);
 		return submit(task, createFixedRateDueTimes(getClock().instant(), period),
 				(work) -> this.scheduler.scheduleAtFixedRate(work, period));
 	}
@@ -103,6 +109,7 @@ final class DueTimeScheduler implements TaskScheduler {
 		if (!this.tasks.contains(task)) {
 			return submission.apply(task);
 		}
+		this.tasks.requireApplication(task);
 		LockedTask locked = new LockedTask(task, dueTimes, this.scheduler);
 		ScheduledFuture<?> schedule = submission.apply(locked);
 		locked.setSchedule(schedule);
@@ -116,9 +123,10 @@ final class DueTimeScheduler implements TaskScheduler {
 	private static Supplier<@Nullable DueTime> createFixedRateDueTimes(Instant start, Duration period) {
 		AtomicLong runs = new AtomicLong();
 		return () -> {
-			long periodNumber = Duration.between(Instant.EPOCH, start).dividedBy(period) + runs.getAndIncrement();
+			long run = runs.getAndIncrement();
+			long periodNumber = Duration.between(Instant.EPOCH, start).dividedBy(period) + run;
 			Instant due = Instant.EPOCH.plus(period.multipliedBy(periodNumber));
-			return new DueTime(due, due.plus(period), period);
+			return new DueTime(due, due.plus(period), period, start.plus(period.multipliedBy(run + 1)));
 		};
 	}
 

@@ -65,7 +65,11 @@ final class LockedTask implements SchedulingAwareRunnable {
 	@Override
 	public void run() {
 		Occurrence occurrence = new Occurrence(this, this.dueTimes.get());
+		Occurrence previous = this.latestOccurrence;
 		this.latestOccurrence = occurrence;
+		if (previous != null) {
+			previous.stopWaiting();
+		}
 		runUnderLock(this.runLock.readLock(), () -> CallOrigin.runWithOccurrence(occurrence, this.work));
 	}
 

@@ -8,9 +8,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.roster.locks.Mode;
+import io.roster.locks.client.LockClient;
+import io.roster.locks.client.TaskClaims;
 import io.roster.locks.client.TaskScope;
 import io.roster.locks.spring.withlock.method.LockAnnotation;
 import io.roster.locks.spring.withlock.method.LockedMethod;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,10 +52,10 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	private final Map<Class<?>, Set<Method>> methodsByClass = new ConcurrentHashMap<>();
 
 	/**
-	 * All strings of the form {@code class.method} that Spring may use to describe one of
-	 * the tasks.
+	 * The tasks, by each string of the form {@code class.method} that Spring may use to
+	 * describe them.
 	 */
-	private final Set<String> descriptions = ConcurrentHashMap.newKeySet();
+	private final Map<String, Method> methodsByDescription = new ConcurrentHashMap<>();
 
 	private final Map<String, Set<String>> beanNamesByTask = new ConcurrentHashMap<>();
 
@@ -91,7 +95,7 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 				registerTasksOfUncreatedBean(beanName);
 			}
 		}
-		if (!this.descriptions.isEmpty()) {
+		if (!this.methodsByDescription.isEmpty()) {
 			// This configurer must run last, because other configurers may set a
 			// scheduler. They already have the lowest precedence by default, but Spring
 			// lists a manually registered singleton after all defined beans.
@@ -124,14 +128,14 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		for (Method method : this.methodsByClass.computeIfAbsent(type, this::findTasks)) {
 			this.beanNamesByTask.computeIfAbsent(getTaskKey(method), (task) -> ConcurrentHashMap.newKeySet())
 				.add(withoutScopePrefix(beanName));
-			this.descriptions.add(ClassUtils.getQualifiedMethodName(method));
-			this.descriptions.add(ClassUtils.getQualifiedMethodName(method, type));
+			this.methodsByDescription.put(ClassUtils.getQualifiedMethodName(method), method);
+			this.methodsByDescription.put(ClassUtils.getQualifiedMethodName(method, type), method);
 			for (Class<?> implemented : ClassUtils.getAllInterfacesForClass(type)) {
 				Method declared = ClassUtils.getMethodIfAvailable(implemented, method.getName(),
 						method.getParameterTypes());
 				if (declared != null) {
-					this.descriptions.add(ClassUtils.getQualifiedMethodName(declared));
-					this.descriptions.add(JDK_PROXY + "." + method.getName());
+					this.methodsByDescription.put(ClassUtils.getQualifiedMethodName(declared), method);
+					this.methodsByDescription.put(JDK_PROXY + "." + method.getName(), method);
 				}
 			}
 		}
@@ -149,17 +153,46 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return this.annotation.isPresentOn(method) && LockedMethod.isScheduled(method);
 	}
 
+	boolean contains(Runnable task) {
+		return findMethod(task) != null;
+	}
+
 	/**
-	 * Returns whether a runnable calls a locked task. Spring's runnables expose their
-	 * method only through {@code toString()}, which the Actuator also shows. For a
+	 * Returns the locked task that a runnable calls, if any. Spring's runnables expose
+	 * their method only through {@code toString()}, which the Actuator also shows. For a
 	 * reactive method, that text names the class of the proxy, so a CGLIB suffix is
 	 * ignored and the class of a JDK proxy is matched as {@link #JDK_PROXY}.
 	 */
-	boolean contains(Runnable task) {
+	private @Nullable Method findMethod(Runnable task) {
 		String description = task.toString()
 			.replaceAll("\\$\\$SpringCGLIB\\$\\$\\d+", "")
 			.replaceFirst("^.*\\.\\$Proxy\\d+", JDK_PROXY);
-		return this.descriptions.contains(description);
+		return this.methodsByDescription.get(description);
+	}
+
+	/** Refuses a locked task that is being scheduled in an application without a name. */
+	void requireApplication(Runnable task) {
+		LockClient client = this.beans.getBeanProvider(LockClient.class).getIfUnique();
+		// A mock has no scope.
+		if (client != null && client.taskScope() != null) {
+			client.taskScope().requireApplication(task.toString());
+		}
+	}
+
+	/** Refuses a locked task whose claim would end before its period does. */
+	void requireClaimableRate(Runnable task, Duration rate) {
+		Method method = findMethod(task);
+		boolean isClaimed = method != null && attributesOf(method).getEnum("mode") == Mode.EXCLUSIVE;
+		if (isClaimed && rate.compareTo(TaskClaims.RETENTION) > 0) {
+			throw new IllegalStateException(("@WithLock on %s cannot work: its fixedRate is above 24 h, so several "
+					+ "instances would run it in one period. Use a cron, or a fixedDelay if each instance should run it")
+				.formatted(task));
+		}
+	}
+
+	/** Returns the locks for a call of a scheduled method with the given names. */
+	public TaskLocks locksOf(LockClient client, Method method, String beanName, List<String> names) {
+		return new TaskLocks(client, taskName(method, beanName), names);
 	}
 
 	/**
@@ -171,23 +204,34 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	 * key}.
 	 */
 	String claimName(TaskScope scope, Method method, String beanName, List<String> locks, Duration rate) {
-		String owner = method.getDeclaringClass().getSimpleName();
 		String hashInput = locks + " " + rate;
-		Set<String> beansWithSameTask = this.beanNamesByTask.getOrDefault(getTaskKey(method), Set.of());
-		if (beansWithSameTask.size() > 1) {
-			String bean = withoutScopePrefix(beanName);
-			owner = bean.replaceAll("[^\\w.$-]", "_");
-			hashInput += " " + bean;
+		if (isInSeveralBeans(method)) {
+			hashInput += " " + withoutScopePrefix(beanName);
 		}
-		return scope.claimName("%.80s.%.80s".formatted(owner, method.getName()), hashInput.hashCode());
+		return scope.claimName(taskName(method, beanName), hashInput.hashCode());
+	}
+
+	private String taskName(Method method, String beanName) {
+		String owner = method.getDeclaringClass().getSimpleName();
+		if (isInSeveralBeans(method)) {
+			owner = withoutScopePrefix(beanName).replaceAll("[^\\w.$-]", "_");
+		}
+		return "%.80s.%.80s".formatted(owner, method.getName());
+	}
+
+	private boolean isInSeveralBeans(Method method) {
+		return this.beanNamesByTask.getOrDefault(getTaskKey(method), Set.of()).size() > 1;
 	}
 
 	/** The key serves to detect beans whose claim names would collide. */
 	private String getTaskKey(Method method) {
-		AnnotationAttributes attributes = Objects.requireNonNull(
-				AnnotatedElementUtils.findMergedAnnotationAttributes(method, this.annotation.type(), false, false));
 		return method.getDeclaringClass().getSimpleName() + "." + method.getName()
-				+ List.of(attributes.getStringArray("value"));
+				+ List.of(attributesOf(method).getStringArray("value"));
+	}
+
+	private AnnotationAttributes attributesOf(Method method) {
+		return Objects.requireNonNull(
+				AnnotatedElementUtils.findMergedAnnotationAttributes(method, this.annotation.type(), false, false));
 	}
 
 	private static String withoutScopePrefix(String beanName) {

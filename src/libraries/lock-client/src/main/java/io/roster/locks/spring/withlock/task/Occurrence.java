@@ -4,15 +4,21 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.roster.locks.Mode;
+import io.roster.locks.client.AcquireOptions;
+import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockUnavailableException;
 import io.roster.locks.client.TaskClaims;
 import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.method.LockedMethod;
@@ -28,7 +34,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * If the lock service does not respond, the occurrence is postponed: the call returns
  * without running the method, which frees the scheduler's thread. Once the lock service
- * responds, the scheduler calls the task again with the same occurrence.
+ * responds, the scheduler calls the task again with the same occurrence. A claimed
+ * occurrence {@linkplain #waitForLocks waits for a busy lock} in the same way.
  */
 public final class Occurrence {
 
@@ -38,6 +45,12 @@ public final class Occurrence {
 	 * The maximum time for which the scheduler's thread waits for a claim.
 	 */
 	private static final Duration CLAIM_WAIT = Duration.ofSeconds(1);
+
+	/**
+	 * The maximum time for which granted locks wait for a thread of the scheduler. The
+	 * task that occupies the thread may run for long, and may need the same locks.
+	 */
+	private static final Duration HANDOVER_WAIT = Duration.ofSeconds(1);
 
 	private static final long POLL_MILLIS = 50;
 
@@ -57,6 +70,13 @@ public final class Occurrence {
 	 */
 	private volatile @Nullable CompletableFuture<Boolean> decision;
 
+	private volatile @Nullable CompletableFuture<?> lockWait;
+
+	/** The leases that were granted after a wait, until the resumed call takes them. */
+	private final AtomicReference<@Nullable List<HeldLock>> grant = new AtomicReference<>();
+
+	private @Nullable String owner;
+
 	private volatile boolean isClaimed;
 
 	private volatile boolean isPostponed;
@@ -66,10 +86,7 @@ public final class Occurrence {
 		this.due = due;
 	}
 
-	/**
-	 * Returns the fixed rate of the task, or zero if it has none.
-	 */
-	public Duration rate() {
+	private Duration rate() {
 		return (this.due != null) ? this.due.rate() : Duration.ZERO;
 	}
 
@@ -80,13 +97,24 @@ public final class Occurrence {
 	 * @return {@code true} if the occurrence is bound to the given method, or
 	 * {@code false} for any other method that the task goes on to call
 	 */
-	public synchronized boolean bind(LockedMethod method, String beanName, List<String> locks, LockClient client,
+	public synchronized boolean bind(LockedMethod method, String beanName, TaskLocks locks, LockClient client,
 			LockedTasks tasks) {
 		if (this.target == null) {
-			String claimName = tasks.claimName(client.taskScope(), method.method(), beanName, locks, rate());
-			this.target = new Target(method, claimName, client, tasks.skipped());
+			String claimName = tasks.claimName(client.taskScope(), method.method(), beanName, locks.ownNames(), rate());
+			this.target = new Target(method, locks, claimName, client, tasks.skipped());
 		}
 		return target().method().equals(method);
+	}
+
+	/**
+	 * Returns the owner that the first call has proposed. The leases of a wait have that
+	 * owner, and deadlock detection needs the same one for the resumed call.
+	 */
+	public synchronized String agreeOnOwner(String proposed) {
+		if (this.owner == null) {
+			this.owner = proposed;
+		}
+		return this.owner;
 	}
 
 	private Target target() {
@@ -199,6 +227,88 @@ public final class Occurrence {
 		resumeAfter(startDecision(Timeouts.delayed(Duration.ofSeconds(1), this.task.claimExecutor)));
 	}
 
+	/**
+	 * Starts to wait for locks that were busy, without a thread, until the next
+	 * occurrence is due. The occurrence is then resumed, or reported as skipped.
+	 * @return {@code false} if this occurrence does not wait
+	 */
+	public boolean waitForLocks(AcquireOptions options) {
+		if (!this.isClaimed || !target().method().waitsUntilNextOccurrence() || !this.task.isLatest(this)) {
+			return false;
+		}
+		Duration maxWait = Duration.between(this.task.now(), Objects.requireNonNull(this.due).waitUntil());
+		if (maxWait.isNegative()) {
+			return false;
+		}
+		CompletableFuture<Optional<List<HeldLock>>> wait = target().locks()
+			.awaitOtherHolders(options.withMaxWait(maxWait));
+		this.lockWait = wait;
+		CompletableFuture<?> unused = wait.whenComplete((leases, failure) -> {
+			if (failure != null) {
+				onWaitFailed(failure);
+			}
+			else {
+				leases.ifPresentOrElse(this::handOver, this::reportBusy);
+			}
+		});
+		return true;
+	}
+
+	/** Leaves the queue, because the next occurrence begins. */
+	void stopWaiting() {
+		CompletableFuture<?> wait = this.lockWait;
+		if (wait != null) {
+			wait.cancel(true);
+		}
+	}
+
+	private void onWaitFailed(Throwable failure) {
+		if (failure instanceof CancellationException) {
+			reportBusy();
+		}
+		else if (failure instanceof LockUnavailableException) {
+			postpone(failure);
+		}
+		else if (failure instanceof IllegalStateException) {
+			reportSkipped(Reason.STOPPED, failure.toString());
+		}
+		else {
+			reportSkipped(Reason.FAILED, failure.toString());
+		}
+	}
+
+	private void reportBusy() {
+		reportSkipped(Reason.BUSY, "lock %s was held by the same task, or until the next occurrence was due"
+			.formatted(String.join(", ", target().locks().names())));
+	}
+
+	private void handOver(List<HeldLock> leases) {
+		this.grant.set(leases);
+		if (resume()) {
+			// A call that comes later finds no grant, and requests the locks again.
+			Timeouts.delayed(HANDOVER_WAIT, this.task.claimExecutor).execute(() -> releaseUnlessTaken(leases));
+		}
+		else {
+			releaseUnlessTaken(leases);
+		}
+	}
+
+	private void releaseUnlessTaken(List<HeldLock> leases) {
+		if (this.grant.compareAndSet(leases, null)) {
+			for (HeldLock lease : leases) {
+				CompletableFuture<?> unused = lease.closeAsync();
+			}
+		}
+	}
+
+	/**
+	 * Returns the leases that were granted after a wait, or {@code null} if there are
+	 * none. The caller must release them.
+	 */
+	public @Nullable List<HeldLock> takeGrant() {
+		return this.grant.getAndSet(null);
+	}
+
 	private void resumeAfter(CompletableFuture<Boolean> pending) {
 		this.isPostponed = true;
 		CompletableFuture<?> unused = pending.whenComplete((runsHere, failure) -> {
@@ -210,13 +320,15 @@ public final class Occurrence {
 		});
 	}
 
-	private void resume() {
+	/** Returns whether the scheduler has accepted the run. */
+	private boolean resume() {
 		if (this.task.isCancelled()) {
 			reportSkipped(Reason.STOPPED, "the task was cancelled");
 		}
 		else if (this.task.isLatest(this)) {
 			try {
 				this.task.resume(this);
+				return true;
 			}
 			catch (RejectedExecutionException ex) {
 				reportSkipped(Reason.STOPPED, "the scheduler has rejected the run: " + ex.getMessage());
@@ -229,6 +341,7 @@ public final class Occurrence {
 		else {
 			reportSkipped(Reason.LATE, "the next occurrence was due before the lock service answered");
 		}
+		return false;
 	}
 
 	/**
@@ -260,7 +373,8 @@ public final class Occurrence {
 	 * The method to which an occurrence is bound, together with the objects needed to
 	 * claim the occurrence and to report a skip.
 	 */
-	private record Target(LockedMethod method, String claimName, LockClient client, SkippedOccurrences skipped) {
+	private record Target(LockedMethod method, TaskLocks locks, String claimName, LockClient client,
+			SkippedOccurrences skipped) {
 	}
 
 }
