@@ -86,6 +86,12 @@
       <artifactId>jackson-datatype-jdk8</artifactId>
       <scope>runtime</scope>
     </dependency>
+    <!-- With a second mapper for JSON columns, the start fails until the application names one. -->
+    <dependency>
+      <groupId>org.hibernate.orm</groupId>
+      <artifactId>hibernate-core</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- spring.config.import=zookeeper:, in an application that has it. -->
     <dependency>
       <groupId>org.springframework.cloud</groupId>
