@@ -210,14 +210,37 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
-	void aFileWithoutHostsCountsForEveryEnsemble() throws Exception {
+	void aFileWithoutHostsCountsUntilZooKeeperAnswersWithAValue() throws Exception {
+		this.operator.write("price.cents");
+		writeFileWithoutHosts();
+		stopZooKeeper();
+		try (ConfigurableApplicationContext early = start(REQUIRED, this.withFile)) {
+			assertThat(state(early)).isEqualTo("300 null");
+			startZooKeeper();
+			assertThat(early.getEnvironment().getProperty("price.cents")).isNull();
+		}
+		assertThat(this.file).content().contains("hosts").doesNotContain("price.cents");
+	}
+
+	@Test
+	void aFileWithoutHostsWinsOnlyIfNoImportHasAValue() throws Exception {
+		this.operator.client().delete().deletingChildrenIfNeeded().forPath("/config/shop");
+		writeFileWithoutHosts();
+		assertThat(stateAtStart()).isEqualTo("300 null");
+		assertThat(this.file).content().contains("price.cents").doesNotContain("hosts");
+		new ConfigOperator(this.ensemble, this.operator.client(), "application").write("database.url=shared");
+		assertThat(stateAtStart()).isEqualTo("0 shared");
+		writeFileWithoutHosts();
+		assertThat(stateAtStart()).isEqualTo("0 shared");
+		assertThat(this.file).content().contains("hosts").doesNotContain("price.cents");
+	}
+
+	private void writeFileWithoutHosts() throws Exception {
 		Files.createDirectories(this.file.getParent());
 		Files.writeString(this.file, """
 				{"format":"roster-config-1","application":"shop","savedAt":1,"treeMarkers":["3 at 1"],
 				"contexts":["/config/shop,default","/config/application,default","/config/shop","/config/application"],
 				"values":[{"context":"/config/shop","property":"price.cents","text":"300","zxid":5,"time":1}]}""");
-		stopZooKeeper();
-		assertThat(stateAtStart()).isEqualTo("300 null");
 	}
 
 	@Test

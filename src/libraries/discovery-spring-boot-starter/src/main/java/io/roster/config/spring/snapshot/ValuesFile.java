@@ -37,8 +37,9 @@ import org.springframework.core.env.Environment;
  * The file with the stored values of one application. Reading and writing perform
  * blocking I/O.
  * <p>
- * A file without the field {@code hosts} counts for every ensemble. Readers ignore fields
- * that they do not know, so an added field needs no new format.
+ * A file without the field {@code hosts} may belong to any ensemble. It gets that field
+ * only when all its values have been read from ZooKeeper. Readers ignore fields that they
+ * do not know, so an added field needs no new format.
  *
  * @param path the absolute path of the file
  * @param application the name of the application
@@ -107,7 +108,7 @@ public record ValuesFile(Path path, String application, EnsembleAddress ensemble
 				lost.add(key);
 			}
 		}
-		return new StoredValues(values, lost, Set.copyOf(texts(json.path("treeMarkers"))), 0);
+		return new StoredValues(values, lost, Set.copyOf(texts(json.path("treeMarkers"))), 0, !json.has("hosts"));
 	}
 
 	private JsonNode readJson() throws IOException {
@@ -154,8 +155,10 @@ public record ValuesFile(Path path, String application, EnsembleAddress ensemble
 		ObjectNode json = JSON.createObjectNode();
 		json.put("format", FORMAT).put("application", this.application);
 		json.put("savedAt", now.toEpochMilli());
-		this.ensemble.hosts().forEach(json.putArray("hosts")::add);
-		json.put("chroot", this.ensemble.chroot());
+		if (!stored.mayBeForeign()) {
+			this.ensemble.hosts().forEach(json.putArray("hosts")::add);
+			json.put("chroot", this.ensemble.chroot());
+		}
 		this.contexts.forEach(json.putArray("contexts")::add);
 		stored.lastingTreeMarkers().forEach(json.putArray("treeMarkers")::add);
 		ArrayNode values = json.putArray("values");

@@ -127,7 +127,7 @@ public final class ConfigState {
 			}
 			used.put(key, value);
 		});
-		return new StoredValues(used, read.lost(), read.treeMarkers(), 0);
+		return new StoredValues(used, read.lost(), read.treeMarkers(), 0, read.mayBeForeign());
 	}
 
 	/**

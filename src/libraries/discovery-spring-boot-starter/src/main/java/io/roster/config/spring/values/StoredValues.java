@@ -24,11 +24,13 @@ import io.roster.config.spring.values.ValueHistory.Version;
  * of the contexts, of their top-level znodes and of Roster's own. No marker survives a
  * loss of all data
  * @param revision the id of the last transaction that changed a value
+ * @param mayBeForeign whether some values come from a file that does not name its
+ * ensemble. Another ensemble's tree markers look like a loss of data
  */
 public record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddress> lost, Set<String> treeMarkers,
-		long revision) {
+		long revision, boolean mayBeForeign) {
 
-	public static final StoredValues NONE = new StoredValues(Map.of(), Set.of(), Set.of(), 0);
+	public static final StoredValues NONE = new StoredValues(Map.of(), Set.of(), Set.of(), 0, false);
 
 	/** The beginning of the tree marker that numbers the sessions of this process. */
 	public static final String SESSION_MARKER = "session ";
@@ -49,20 +51,24 @@ public record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddre
 		kept.keySet().removeIf((key) -> !contexts.contains(key.context()));
 		Set<ValueAddress> keptLost = new HashSet<>(this.lost);
 		keptLost.retainAll(kept.keySet());
-		return new StoredValues(kept, keptLost, this.treeMarkers, this.revision);
+		return new StoredValues(kept, keptLost, this.treeMarkers, this.revision, this.mayBeForeign);
 	}
 
 	/**
 	 * Creates the next snapshot from newly read values. A missing value is retained and
 	 * marked as lost if it was already lost, or if the old and new data trees share no
 	 * marker. A new, empty parent of a lost value is ignored, because it belongs to a
-	 * restore in progress.
+	 * restore in progress. The first read retains values that may be foreign only if it
+	 * has found no value at all.
 	 * @param found the values that were read. The map is modified, and becomes part of
 	 * the result
 	 * @param newMarkers the markers of the data tree that was read
 	 * @param newRevision the revision of the new snapshot
 	 */
 	public StoredValues next(Map<ValueAddress, StoredValue> found, Set<String> newMarkers, long newRevision) {
+		if (this.mayBeForeign && !isFromZooKeeper() && !found.isEmpty()) {
+			return NONE.next(found, newMarkers, newRevision);
+		}
 		boolean treeReplaced = Collections.disjoint(this.treeMarkers, newMarkers);
 		Set<ValueAddress> possiblyLost = treeReplaced ? this.values.keySet() : this.lost;
 		Set<ValueAddress> missing = new HashSet<>(possiblyLost);
@@ -71,7 +77,7 @@ public record StoredValues(Map<ValueAddress, StoredValue> values, Set<ValueAddre
 		// looks like an empty value.
 		found.entrySet().removeIf((entry) -> isNewEmptyParent(entry.getKey(), entry.getValue(), missing));
 		missing.forEach((key) -> found.put(key, Objects.requireNonNull(this.values.get(key))));
-		return new StoredValues(found, missing, newMarkers, newRevision);
+		return new StoredValues(found, missing, newMarkers, newRevision, this.mayBeForeign && !missing.isEmpty());
 	}
 
 	private boolean isNewEmptyParent(ValueAddress key, StoredValue value, Set<ValueAddress> missing) {
