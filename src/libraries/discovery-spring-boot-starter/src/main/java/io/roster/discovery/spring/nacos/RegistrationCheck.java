@@ -39,6 +39,9 @@ final class RegistrationCheck implements ApplicationListener<InstanceRegisteredE
 	/** These keys configure Nacos itself, for example its heartbeats. */
 	private static final String NACOS_KEY_PREFIX = "preserved.";
 
+	/** Set by {@code @EmbeddedRoster}, whose ensemble has no callers outside the test. */
+	private static final String EMBEDDED_ROSTER = "roster.test.embedded";
+
 	private final Settings settings;
 
 	private final ObjectProvider<ZookeeperRegistration> registration;
@@ -55,7 +58,7 @@ final class RegistrationCheck implements ApplicationListener<InstanceRegisteredE
 		// Spring Cloud also publishes the event if it has skipped the registration.
 		boolean registered = event.getConfig() instanceof ZookeeperDiscoveryProperties properties
 				&& properties.isRegister();
-		if (registered && !this.checked.getAndSet(true)) {
+		if (registered && !this.settings.isTrue(EMBEDDED_ROSTER) && !this.checked.getAndSet(true)) {
 			this.registration.ifUnique(this::check);
 		}
 	}

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
@@ -78,6 +79,16 @@ class NacosChecksTests {
 			((MapPropertySource) Objects.requireNonNull(defaults)).getSource().remove(ZOOKEEPER + "instance-host");
 		});
 		assertThatThrownBy(application::run).hasStackTraceContaining(remedy);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "register-enabled=false", "port=7001" })
+	void aTestWithEmbeddedRosterStarts(String setting) {
+		try (ConfigurableApplicationContext context = application(new String[] { NACOS + setting },
+				"roster.test.embedded=true")
+			.run()) {
+			await().until(() -> !instances(context, "billing-app").isEmpty());
+		}
 	}
 
 	@Test
