@@ -78,7 +78,8 @@ public final class AgentBaggage {
 		if (!allowed.contains(LaneProperties.Entry.ALL)) {
 			throw new IllegalStateException(
 					"This gateway cannot keep out lanes that roster.lanes.allowed does not list, "
-							+ "because OpenTelemetry's Java agent passes on the header 'baggage'. " + remedy);
+							+ "because OpenTelemetry's Java agent passes on the header 'baggage'. " + remedy
+							+ ". If you use no lanes, set roster.lanes.enabled=false instead");
 		}
 		return new AgentBaggage(hasApi, allowed, "OpenTelemetry's Java agent and Roster overwrite each other's "
 				+ "header 'baggage', so calls can lose their lane or other baggage. " + remedy);

@@ -169,7 +169,8 @@ class JavaAgentIT {
 	@ValueSource(strings = { "webmvc", "webflux" })
 	void aGatewayWithoutTheApiDoesNotStart(String kind) {
 		assertThatThrownBy(() -> gateway(withoutApi(), kind, "roster.lanes.allowed=anna")).rootCause()
-			.hasMessageContainingAll(REFUSAL, "Add the dependency io.opentelemetry:opentelemetry-api");
+			.hasMessageContainingAll(REFUSAL, "Add the dependency io.opentelemetry:opentelemetry-api",
+					"roster.lanes.enabled=false");
 	}
 
 	@Test
