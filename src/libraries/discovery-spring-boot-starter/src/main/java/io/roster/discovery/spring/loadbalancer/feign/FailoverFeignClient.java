@@ -169,7 +169,7 @@ public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 			return response;
 		}
 		response.close();
-		if (request.body() != null && library.rejectsRedirect(request.body(), response.status())) {
+		if (request.body() != null && library.rejectsRedirect(redirect, request.body(), response.status())) {
 			throw redirect.notFollowedAfterBody(response.status());
 		}
 		HttpHeaders headers = new HttpHeaders();

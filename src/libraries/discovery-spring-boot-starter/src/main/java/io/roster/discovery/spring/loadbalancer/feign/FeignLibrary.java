@@ -10,6 +10,7 @@ import feign.Client;
 import io.roster.discovery.spring.loadbalancer.redirect.Redirect;
 import io.roster.discovery.spring.loadbalancer.redirect.RedirectRules;
 
+import org.springframework.aop.framework.AopProxyUtils;
 import org.springframework.beans.DirectFieldAccessor;
 import org.springframework.util.ReflectionUtils;
 
@@ -34,7 +35,10 @@ record FeignLibrary(Client client) {
 	/** Ends the search if clients refer to each other. */
 	private static final int MAX_WRAPPERS = 8;
 
-	/** A client counts as a wrapper if exactly one of its fields has another client. */
+	/**
+	 * A client counts as a wrapper if it is a proxy of Spring AOP, or if exactly one of
+	 * its fields has another client.
+	 */
 	static FeignLibrary behind(Client outer) {
 		Client client = outer;
 		for (int i = 0; i < MAX_WRAPPERS; i++) {
@@ -48,6 +52,9 @@ record FeignLibrary(Client client) {
 	}
 
 	private static List<Client> delegatesOf(Client client) {
+		if (AopProxyUtils.getSingletonTarget(client) instanceof Client target) {
+			return List.of(target);
+		}
 		List<Client> delegates = new ArrayList<>();
 		ReflectionUtils.doWithFields(client.getClass(), (field) -> {
 			if (field.get(client) instanceof Client delegate) {
@@ -71,16 +78,16 @@ record FeignLibrary(Client client) {
 
 	/**
 	 * Returns whether a redirect must fail because of the request's body. The default
-	 * client fails if it has streamed the body, and an unknown client may call the
-	 * default client.
+	 * client fails if it has streamed the body. An unknown client may call the default
+	 * client, so it fails if following the redirect would lose the write.
 	 */
-	boolean rejectsRedirect(byte[] body, int status) {
+	boolean rejectsRedirect(Redirect redirect, byte[] body, int status) {
 		if (isDefaultClient()) {
 			boolean sendsBody = body.length > 0 || classNames().noneMatch(NEWER_DEFAULT_CLIENT::equals);
 			return sendsBody && !buffersBodies();
 		}
 		boolean isKnown = classNames().anyMatch((name) -> name.startsWith("feign."));
-		return !isKnown && !Redirect.confirmsRequest(status);
+		return !isKnown && !redirect.sameBody() && !Redirect.confirmsRequest(status);
 	}
 
 	private boolean isDefaultClient() {

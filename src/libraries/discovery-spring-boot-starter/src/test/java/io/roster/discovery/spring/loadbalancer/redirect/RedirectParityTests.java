@@ -36,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import org.springframework.aop.framework.ProxyFactory;
 import org.springframework.boot.WebApplicationType;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -151,12 +152,25 @@ class RedirectParityTests {
 		assertSameResults(library, CALLS, sender(plain), sender(balanced(plain)));
 		Client wrapper = new Wrapper((request, options) -> plain.execute(request, options));
 		assertSameResults(library, CALLS, sender(wrapper), sender(balanced(wrapper)));
+		Client proxy = (Client) new ProxyFactory(plain).getProxy();
+		assertSameResults(library, CALLS, sender(proxy), sender(balanced(proxy)));
 	}
 
 	@Test
-	void anUnknownFeignClientFollowsOnlyA303AfterABody() throws IOException {
+	void anUnknownFeignClientThrowsOnlyIfARedirectWouldLoseAWrite() {
 		Client unknown = (request, options) -> new Http2Client().execute(request, options);
-		assertABodyIsFollowedOnlyAfter303(sender(balanced(unknown)));
+		List<Call> calls = List.of(new Call("POST", "booking"), new Call("PUT", "booking"));
+		assertThat(table(calls, sender(balanced(unknown)), SERVICE)).containsExactly(
+				"POST booking, 301: throws HttpRetryException after [POST /301 booking]",
+				"POST booking, 302: throws HttpRetryException after [POST /302 booking]",
+				"POST booking, 303: returns 200 after [POST /303 booking, GET or HEAD /login]",
+				"POST booking, 307: returns 200 after [POST /307 booking, POST /login booking]",
+				"POST booking, 308: returns 200 after [POST /308 booking, POST /login booking]",
+				"PUT booking, 301: returns 200 after [PUT /301 booking, PUT /login booking]",
+				"PUT booking, 302: returns 200 after [PUT /302 booking, PUT /login booking]",
+				"PUT booking, 303: returns 200 after [PUT /303 booking, GET or HEAD /login]",
+				"PUT booking, 307: returns 200 after [PUT /307 booking, PUT /login booking]",
+				"PUT booking, 308: returns 200 after [PUT /308 booking, PUT /login booking]");
 	}
 
 	private static Client balanced(Client plain) {
