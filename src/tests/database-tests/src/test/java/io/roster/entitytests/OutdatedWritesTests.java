@@ -224,6 +224,86 @@ class OutdatedWritesTests {
 		assertThat(total()).isEqualTo(7);
 	}
 
+	@ParameterizedTest
+	@EnumSource(names = { "COLUMN", "EMBEDDED", "JSON", "ELEMENT", "COLLECTION", "CHILD", "COLLECTION_OF_CHILD" })
+	void aCallWithoutATransactionAndALaterFlushFailOnlyAfterAnotherWriter(Cell cell) {
+		this.store.inRequest(() -> {
+			LongConsumer writer = cell.open(this.store.find(1));
+			withoutTransaction(() -> writer.accept(1));
+			this.store.inTransaction(NOTHING);
+			this.store.asOtherWriter(() -> cell.open(this.store.find(1)).accept(2));
+			assertRejected(() -> withoutTransaction(() -> writer.accept(4)));
+			this.store.methods.readOnly(NOTHING);
+			assertRejected(() -> this.store.inTransaction(NOTHING));
+		});
+		assertThat(cell.storedMarks(this.store)).isEqualTo(3);
+	}
+
+	@Test
+	void aRefreshMakesARejectedEntityWritable() {
+		withOutdatedPurchase((purchase) -> {
+			assertRejected(() -> withoutTransaction(() -> purchase.total += 10));
+			this.store.inTransaction(() -> {
+				this.store.entities.refresh(purchase);
+				purchase.total += 10;
+			});
+		});
+		assertThat(total()).isEqualTo(11);
+	}
+
+	@Test
+	void anUnsavedChangeOfTheCallerOrOfAReadOnlyCallFailsOnlyAFlush() {
+		withOutdatedPurchase((purchase) -> {
+			purchase.total += 10;
+			withoutTransaction(NOTHING);
+			assertRejected(() -> this.store.inTransaction(NOTHING));
+		});
+		withOutdatedPurchase((purchase) -> {
+			this.store.methods.readOnly(hidden(() -> purchase.total += 10));
+			assertRejected(() -> this.store.inTransaction(NOTHING));
+		});
+		assertThat(total()).isEqualTo(2);
+	}
+
+	@Test
+	void theCommitOfASuspendedTransactionFailsOnlyAfterAnotherWriter() {
+		for (Consumer<Runnable> call : suspendingCalls()) {
+			this.store.inTransaction(() -> {
+				Purchase purchase = this.store.find(1);
+				call.accept(() -> purchase.total += 10);
+			});
+			assertRejected(() -> this.store.inTransaction(() -> {
+				Purchase purchase = this.store.find(1);
+				this.store.asOtherWriter(() -> this.store.find(1).total++);
+				call.accept(() -> purchase.total += 100);
+			}));
+		}
+		assertThat(total()).isEqualTo(22);
+	}
+
+	@Test
+	void aCallMaySaveOrReloadAnEntityOfASuspendedTransaction() {
+		for (Consumer<Runnable> call : suspendingCalls()) {
+			this.store.inTransaction(() -> {
+				Purchase purchase = this.store.find(1);
+				call.accept(() -> {
+					purchase.total += 10;
+					this.store.purchases.save(purchase);
+				});
+				call.accept(NOTHING);
+			});
+			this.store.inTransaction(() -> {
+				this.store.find(1);
+				call.accept(() -> this.store.inTransaction(() -> this.store.find(1).total++));
+			});
+		}
+		assertThat(total()).isEqualTo(22);
+	}
+
+	private List<Consumer<Runnable>> suspendingCalls() {
+		return List.of(this.store.methods::inNewTransaction, this.store.methods::outsideOfTransaction);
+	}
+
 	@Test
 	void ownSqlBeforeTheWriteNeedsARefresh() {
 		this.store.inRequest(() -> {
@@ -327,11 +407,19 @@ class OutdatedWritesTests {
 		return this.store.number("select sum(total) from purchase");
 	}
 
+	private void locked(Runnable work) {
+		this.store.methods.locked(null, hidden(work));
+	}
+
+	private void withoutTransaction(Runnable work) {
+		this.store.methods.withoutTransaction("", hidden(work));
+	}
+
 	/**
 	 * Wraps the work, because Roster checks the entities that an argument has captured.
 	 */
-	private void locked(Runnable work) {
-		this.store.methods.locked(null, work::run);
+	private static Runnable hidden(Runnable work) {
+		return work::run;
 	}
 
 }

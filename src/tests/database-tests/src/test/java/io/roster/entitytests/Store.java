@@ -192,6 +192,24 @@ final class Store implements AutoCloseable {
 			work.run();
 		}
 
+		@WithLock("purchases")
+		@Transactional(propagation = Propagation.REQUIRES_NEW)
+		void inNewTransaction(Runnable work) {
+			work.run();
+		}
+
+		@WithLock("purchases")
+		@Transactional(propagation = Propagation.NOT_SUPPORTED)
+		void outsideOfTransaction(Runnable work) {
+			work.run();
+		}
+
+		@WithLock("purchases")
+		@Transactional(readOnly = true)
+		void readOnly(Runnable work) {
+			work.run();
+		}
+
 		@WithLock("receipts")
 		void underOtherLock(Runnable work) {
 			work.run();

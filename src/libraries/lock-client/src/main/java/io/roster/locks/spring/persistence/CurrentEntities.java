@@ -4,16 +4,20 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 
 import org.hibernate.collection.spi.PersistentCollection;
+import org.hibernate.engine.spi.EntityEntry;
 import org.hibernate.engine.spi.PersistenceContext;
 import org.hibernate.engine.spi.SessionImplementor;
 
 /**
  * The entities and collections of one session that have been read, inserted or compared
  * since the newest lock that is still held was granted. A lock is held until its call has
- * ended, and then until the session's transaction completes.
+ * ended, and then until the session's transaction completes. Without a lock, everything
+ * counts as current, except for the old entities that a call has left unsaved.
  */
 final class CurrentEntities {
 
@@ -28,6 +32,15 @@ final class CurrentEntities {
 	 */
 	private final Set<Object> changedUnderLock = identitySet();
 
+	/**
+	 * The old entities whose changes no flush has written under the lock, each with the
+	 * name of the locked method. They stay old until they are refreshed or saved.
+	 */
+	private final IdentityHashMap<Object, String> leftUnsaved = new IdentityHashMap<>();
+
+	/** The entities that a call has merged into another session, which saves them. */
+	private final Set<Object> merged = identitySet();
+
 	CurrentEntities(SessionImplementor session) {
 		this.session = session;
 	}
@@ -36,24 +49,87 @@ final class CurrentEntities {
 		return Collections.newSetFromMap(new IdentityHashMap<>());
 	}
 
-	boolean isLockHeld() {
+	private boolean isLockHeld() {
 		return !this.calls.isEmpty();
 	}
 
-	/** Returns the name of the method that has taken the newest lock. */
-	String method() {
-		return this.calls.element().method;
+	boolean containsEverything() {
+		return !isLockHeld() && this.leftUnsaved.isEmpty();
+	}
+
+	/** Returns the name of the method whose lock is newer than an old entity. */
+	String methodNewerThan(Object entity) {
+		String method = this.leftUnsaved.get(entity);
+		return (method != null) ? method : this.calls.element().method;
 	}
 
 	boolean contains(Object entityOrCollection) {
-		return this.calls.element().current.contains(entityOrCollection)
+		Object entity = (entityOrCollection instanceof PersistentCollection<?> collection) ? collection.getOwner()
+				: entityOrCollection;
+		if (this.leftUnsaved.containsKey(entity)) {
+			return false;
+		}
+		return !isLockHeld() || this.calls.element().current.contains(entityOrCollection)
 				|| this.changedUnderLock.contains(entityOrCollection);
 	}
 
 	void add(Object entityOrCollection) {
-		Set<Object> current = this.calls.element().current;
-		current.add(entityOrCollection);
-		forgetDetached(current);
+		this.leftUnsaved.remove(entityOrCollection);
+		if (isLockHeld()) {
+			Set<Object> current = this.calls.element().current;
+			current.add(entityOrCollection);
+			forgetDetached(current);
+		}
+	}
+
+	/** Returns the old entities that a flush would write. */
+	Set<Object> findOldAndUnsaved() {
+		return findUnsaved((entity) -> !contains(entity));
+	}
+
+	/** Keeps the old entities with unsaved changes old after the end of a call. */
+	void keepUnsavedOld(String method) {
+		keepOld(findOldAndUnsaved(), method);
+	}
+
+	/** Does the same for a session that was suspended, and so has read nothing anew. */
+	void keepUnsavedOldAfterSuspension(String method) {
+		keepOld(findUnsaved((entity) -> !this.changedUnderLock.contains(entity) && !this.merged.contains(entity)),
+				method);
+	}
+
+	private void keepOld(Set<Object> entities, String method) {
+		entities.forEach((entity) -> this.leftUnsaved.put(entity, method));
+		forgetDetached(this.leftUnsaved.keySet());
+	}
+
+	private Set<Object> findUnsaved(Predicate<Object> isOld) {
+		Set<Object> unsaved = identitySet();
+		for (Map.Entry<Object, EntityEntry> managed : this.session.getPersistenceContextInternal()
+			.reentrantSafeEntityEntries()) {
+			if (isOld.test(managed.getKey()) && awaitsFlush(managed.getKey())) {
+				unsaved.add(managed.getKey());
+			}
+		}
+		return unsaved;
+	}
+
+	private boolean awaitsFlush(Object instance) {
+		ManagedEntity entity = ManagedEntity.of(this.session, instance);
+		return entity != null && !entity.isVersioned() && entity.awaitsFlush();
+	}
+
+	/**
+	 * Records that another session saves an entity of this suspended session. The row
+	 * will then differ without any other writer.
+	 */
+	void recordMerge(Object original) {
+		ManagedEntity entity = ManagedEntity.of(this.session, original);
+		if (entity != null) {
+			this.leftUnsaved.remove(entity.instance());
+			this.merged.add(entity.instance());
+			forgetDetached(this.merged);
+		}
 	}
 
 	void beginCall(String method) {
@@ -86,6 +162,8 @@ final class CurrentEntities {
 	void endTransaction() {
 		removeEndedCalls();
 		this.changedUnderLock.clear();
+		this.merged.clear();
+		this.leftUnsaved.keySet().removeIf((entity) -> !this.session.isOpen() || !awaitsFlush(entity));
 	}
 
 	/** What is newer than an inner lock is also newer than the enclosing lock. */

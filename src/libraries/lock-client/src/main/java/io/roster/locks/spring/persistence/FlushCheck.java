@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.function.Consumer;
@@ -23,9 +24,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fails a flush that would write an outdated entity or collection while a lock is held,
- * however the application has reached it. Reads only the rows that are about to be
- * written and are not among the {@link CurrentEntities}. Reads them in batches, before
- * the first statement of the flush can change them.
+ * or after a locked call has left it unsaved, however the application has reached it.
+ * Reads only the rows that are about to be written and are not among the
+ * {@link CurrentEntities}. Reads them in batches, before the first statement of the flush
+ * can change them.
  */
 final class FlushCheck implements SessionEventListener {
 
@@ -70,17 +72,17 @@ final class FlushCheck implements SessionEventListener {
 	}
 
 	/**
-	 * Calls the action with the check of a session, if a lock is held. Takes a supplier,
-	 * because getting an event's session already uses the SPI.
+	 * Calls the action with the check of a session, if it may have old entities. Takes a
+	 * supplier, because getting an event's session already uses the SPI.
 	 */
-	static void ifLocked(Supplier<@Nullable Object> session, Consumer<FlushCheck> action) {
+	static void ifActive(Supplier<@Nullable Object> session, Consumer<FlushCheck> action) {
 		Map<Object, WeakReference<FlushCheck>> checks = CHECKS.get();
 		if (checks == null || checks.isEmpty()) {
 			return;
 		}
 		HibernateSpi.use(() -> {
 			FlushCheck check = dereference(checks.get(session.get()));
-			if (check != null && check.current.isLockHeld()) {
+			if (check != null && !check.current.containsEverything()) {
 				action.accept(check);
 			}
 		});
@@ -161,6 +163,25 @@ final class FlushCheck implements SessionEventListener {
 		compare(entities, collections);
 	}
 
+	/** Compares all that a flush would write of these old entities, without a flush. */
+	void checkUnsaved(Set<Object> unsaved) {
+		Set<Object> entities = Collections.newSetFromMap(new IdentityHashMap<>());
+		List<PersistentCollection<?>> collections = new ArrayList<>();
+		for (Object instance : unsaved) {
+			for (Property changed : Objects.requireNonNull(ManagedEntity.of(this.session, instance))
+				.propertiesAwaitingFlush()) {
+				if (!changed.isCollection()) {
+					entities.add(instance);
+				}
+				else if (changed.loaded() instanceof PersistentCollection<?> collection
+						&& isOlderThanLock(collection)) {
+					collections.add(collection);
+				}
+			}
+		}
+		compare(List.copyOf(entities), collections);
+	}
+
 	private boolean isRemovedAndOlderThanLock(Object entity, EntityEntry entry) {
 		return entry.getStatus() == Status.DELETED && isOlderThanLock(entity, entry);
 	}
@@ -172,7 +193,11 @@ final class FlushCheck implements SessionEventListener {
 	/** Hibernate does not write the inverse side of an association. */
 	private boolean isWrittenAndOlderThanLock(PersistentCollection<?> collection, CollectionEntry entry) {
 		boolean isWritten = (entry.isDoupdate() || entry.isDoremove()) && !entry.getLoadedPersister().isInverse();
-		return isWritten && collection.wasInitialized() && !this.current.contains(collection)
+		return isWritten && isOlderThanLock(collection);
+	}
+
+	private boolean isOlderThanLock(PersistentCollection<?> collection) {
+		return collection.wasInitialized() && !this.current.contains(collection)
 				&& !this.current.contains(collection.getOwner());
 	}
 
@@ -241,11 +266,13 @@ final class FlushCheck implements SessionEventListener {
 	 * Returns JPA's exception, which Spring also translates when the commit throws it.
 	 */
 	private OptimisticLockException reject(ManagedEntity entity, String reason) {
-		this.session.markForRollbackOnly();
+		if (this.session.isTransactionInProgress()) {
+			this.session.markForRollbackOnly();
+		}
 		return new OptimisticLockException(("%s is older than the lock of %s, and is not written: %s. "
 				+ "Load the entity by its id in the method, or call EntityManager.refresh before you change it, "
 				+ "also after your own SQL")
-			.formatted(entity, this.current.method(), reason));
+			.formatted(entity, this.current.methodNewerThan(entity.instance()), reason));
 	}
 
 	private PersistenceContext context() {

@@ -16,6 +16,9 @@ import org.hibernate.event.spi.InitializeCollectionEvent;
 import org.hibernate.event.spi.InitializeCollectionEventListener;
 import org.hibernate.event.spi.LoadEvent;
 import org.hibernate.event.spi.LoadEventListener;
+import org.hibernate.event.spi.MergeContext;
+import org.hibernate.event.spi.MergeEvent;
+import org.hibernate.event.spi.MergeEventListener;
 import org.hibernate.event.spi.PostLoadEvent;
 import org.hibernate.event.spi.PostLoadEventListener;
 import org.hibernate.event.spi.PreCollectionRemoveEvent;
@@ -31,11 +34,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * A Hibernate event listener that reports loads to the {@link SessionCheck} of a locked
  * call, and reads and writes to the {@link FlushCheck}. The listener runs after
- * Hibernate's own listeners, and does nothing without a lock.
+ * Hibernate's own listeners, and does nothing in a session that no locked call has met.
  */
 final class HibernateListener implements LoadEventListener, PostLoadEventListener, InitializeCollectionEventListener,
-		FlushEntityEventListener, PreInsertEventListener, PreUpdateEventListener, PreCollectionUpdateEventListener,
-		PreCollectionRemoveEventListener {
+		MergeEventListener, FlushEntityEventListener, PreInsertEventListener, PreUpdateEventListener,
+		PreCollectionUpdateEventListener, PreCollectionRemoveEventListener {
 
 	private static final Set<SessionFactoryImplementor> FACTORIES = Collections.newSetFromMap(new WeakHashMap<>());
 
@@ -47,6 +50,7 @@ final class HibernateListener implements LoadEventListener, PostLoadEventListene
 			registry.appendListeners(EventType.LOAD, listener);
 			registry.appendListeners(EventType.POST_LOAD, listener);
 			registry.appendListeners(EventType.INIT_COLLECTION, listener);
+			registry.appendListeners(EventType.MERGE, listener);
 			registry.appendListeners(EventType.FLUSH_ENTITY, listener);
 			registry.appendListeners(EventType.PRE_INSERT, listener);
 			registry.appendListeners(EventType.PRE_UPDATE, listener);
@@ -85,7 +89,7 @@ final class HibernateListener implements LoadEventListener, PostLoadEventListene
 	@Override
 	public void onPostLoad(PostLoadEvent event) {
 		LoadedEntities.withSessionCheck(() -> event.getSession(), (check) -> check.recordRead(event.getEntity()));
-		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.current().add(event.getEntity()));
+		FlushCheck.ifActive(() -> event.getSession(), (check) -> check.current().add(event.getEntity()));
 	}
 
 	/**
@@ -95,35 +99,45 @@ final class HibernateListener implements LoadEventListener, PostLoadEventListene
 	public void onInitializeCollection(InitializeCollectionEvent event) {
 		LoadedEntities.withSessionCheck(() -> event.getSession(),
 				(check) -> check.checkElements(event.getCollection()));
-		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.current().add(event.getCollection()));
+		FlushCheck.ifActive(() -> event.getSession(), (check) -> check.current().add(event.getCollection()));
+	}
+
+	@Override
+	public void onMerge(MergeEvent event) {
+		LoadedEntities.recordMerge(() -> event.getOriginal());
+	}
+
+	@Override
+	public void onMerge(MergeEvent event, MergeContext copiedAlready) {
+		onMerge(event);
 	}
 
 	@Override
 	public void onFlushEntity(FlushEntityEvent event) {
-		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.recordDirtyCheck(event.getEntity(),
+		FlushCheck.ifActive(() -> event.getSession(), (check) -> check.recordDirtyCheck(event.getEntity(),
 				event.getEntityEntry(), event.hasDirtyProperties()));
 	}
 
 	@Override
 	public boolean onPreInsert(PreInsertEvent event) {
-		FlushCheck.ifLocked(() -> event.getSession(), (check) -> check.recordInsert(event.getEntity()));
+		FlushCheck.ifActive(() -> event.getSession(), (check) -> check.recordInsert(event.getEntity()));
 		return false;
 	}
 
 	@Override
 	public boolean onPreUpdate(PreUpdateEvent event) {
-		FlushCheck.ifLocked(() -> event.getSession(), FlushCheck::checkUpdates);
+		FlushCheck.ifActive(() -> event.getSession(), FlushCheck::checkUpdates);
 		return false;
 	}
 
 	@Override
 	public void onPreUpdateCollection(PreCollectionUpdateEvent event) {
-		FlushCheck.ifLocked(() -> sessionOf(event), FlushCheck::checkUpdates);
+		FlushCheck.ifActive(() -> sessionOf(event), FlushCheck::checkUpdates);
 	}
 
 	@Override
 	public void onPreRemoveCollection(PreCollectionRemoveEvent event) {
-		FlushCheck.ifLocked(() -> sessionOf(event), FlushCheck::checkUpdates);
+		FlushCheck.ifActive(() -> sessionOf(event), FlushCheck::checkUpdates);
 	}
 
 	/** The event of a stateless session has no session, and throws if asked for it. */

@@ -98,6 +98,16 @@ final class ManagedEntity {
 		return flattenProperties().anyMatch((part) -> !part.isCollection() && part.isChanged());
 	}
 
+	/** Returns whether a flush would update the row or a collection of the entity. */
+	boolean awaitsFlush() {
+		return hasRow() && !isReadOnly() && flattenProperties().anyMatch(Property::awaitsFlush);
+	}
+
+	/** Returns the changed columns and collections that a flush would write. */
+	List<Property> propertiesAwaitingFlush() {
+		return flattenProperties().filter(Property::awaitsFlush).toList();
+	}
+
 	Object instance() {
 		return this.instance;
 	}

@@ -85,6 +85,11 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 		return ValueComparison.isFetched(this.current) && (this.current != null || this.loaded != null);
 	}
 
+	/** Returns whether the application has made a change that a flush would write. */
+	boolean awaitsFlush() {
+		return !isInverse() && (isCollection() || this.mapping.getAttributeMetadata().isUpdatable()) && isChanged();
+	}
+
 	/**
 	 * Returns whether a refresh would discard a change by the application: the value
 	 * {@linkplain #isChanged() has changed}, and has not been

@@ -181,6 +181,11 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 		JdbcFence.check(this, name, hold.lock.fencingToken(), method, beganBeforeGrant);
 	}
 
+	/** Returns the resources of the thread's transactions, including suspended ones. */
+	static List<Object> getResources() {
+		return OPEN_TRANSACTIONS.get().stream().flatMap((open) -> open.resources.stream()).toList();
+	}
+
 	/** Returns whether a transaction of the call's callers is open. */
 	static boolean isOpenAround(LockedCall call) {
 		long grant = call.grantNumber();

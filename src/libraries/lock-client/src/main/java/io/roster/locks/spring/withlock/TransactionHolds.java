@@ -82,7 +82,8 @@ final class TransactionHolds implements MethodInterceptor {
 			MyBatisCaches.clear();
 		}
 		Object result = (HAS_HIBERNATE && this.checksEntities) ? LoadedEntities.invokeWithChecks(invocation,
-				call.method, hasNewLock, OpenTransaction.isOpenAround(call)) : invocation.proceed();
+				call.method, hasNewLock, OpenTransaction.isOpenAround(call), OpenTransaction.getResources())
+				: invocation.proceed();
 		call.method.returnedWork().checkResult(result);
 		return result;
 	}
