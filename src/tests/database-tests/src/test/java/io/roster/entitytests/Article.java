@@ -4,6 +4,7 @@ import java.io.Serializable;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
+import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -140,6 +141,26 @@ abstract class Article {
 
 		@Convert(converter = Salted.class)
 		StringBuilder secret = new StringBuilder("pin");
+
+	}
+
+	@Entity(name = "Coded")
+	static class Coded extends Article {
+
+		/** PostgreSQL strips the blank here, as MySQL does in any {@code char} column. */
+		@Column(length = 2)
+		String stripped = "AB ";
+
+		@Column(columnDefinition = "char(10)")
+		String padded = "AB ";
+
+	}
+
+	@Entity(name = "Dated")
+	static class Dated extends Article {
+
+		@Column(columnDefinition = "date")
+		LocalDateTime due = LocalDateTime.parse("2027-01-05T10:30");
 
 	}
 

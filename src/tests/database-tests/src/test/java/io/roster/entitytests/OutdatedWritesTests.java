@@ -305,6 +305,24 @@ class OutdatedWritesTests {
 	}
 
 	@Test
+	void trailingBlanksFailOnlyAfterAnotherWriter() {
+		withSaved(new Article.Coded(), (article) -> {
+			locked(() -> article.stock++);
+			this.store.jdbc.update("update coded set stripped = 'A'");
+			assertRejected(() -> locked(() -> article.stock++));
+		});
+	}
+
+	@Test
+	void aTimeInADateColumnFailsOnlyAfterAnotherWriter() {
+		withSaved(new Article.Dated(), (article) -> {
+			locked(() -> article.due = article.due.plusDays(1));
+			this.store.jdbc.update("update dated set due = due + 1");
+			assertRejected(() -> locked(() -> article.due = article.due.plusDays(1)));
+		});
+	}
+
+	@Test
 	void ownSqlBeforeTheWriteNeedsARefresh() {
 		this.store.inRequest(() -> {
 			Purchase purchase = this.store.find(1);

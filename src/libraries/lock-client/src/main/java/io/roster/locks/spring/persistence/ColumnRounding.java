@@ -4,11 +4,19 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.sql.Timestamp;
 import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDateTime;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoField;
+import java.time.temporal.ChronoUnit;
 import java.time.temporal.Temporal;
 import java.util.Date;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
+
+import org.springframework.util.StringUtils;
 
 /**
  * Recognizes values that a database column has rounded or padded. A Hibernate session
@@ -24,14 +32,15 @@ final class ColumnRounding {
 
 	/**
 	 * Returns whether the stored value could be the written value after the column has
-	 * rounded it (decimals and times) or padded it with blanks (strings).
+	 * rounded it (decimals and times), dropped the time of day, or added or removed
+	 * trailing blanks.
 	 */
 	static boolean explainsDifference(@Nullable Object written, @Nullable Object stored) {
 		if (written instanceof BigDecimal exact && stored instanceof BigDecimal rounded) {
 			return exact.setScale(rounded.scale(), RoundingMode.HALF_UP).compareTo(rounded) == 0;
 		}
 		if (written instanceof String text && stored instanceof String padded) {
-			return padded.startsWith(text) && padded.substring(text.length()).isBlank();
+			return StringUtils.trimTrailingCharacter(text, ' ').equals(StringUtils.trimTrailingCharacter(padded, ' '));
 		}
 		boolean hasInstant = !(written instanceof java.sql.Date) && !(written instanceof java.sql.Time);
 		if (hasInstant && written instanceof Date exact && stored instanceof Timestamp rounded) {
@@ -53,7 +62,18 @@ final class ColumnRounding {
 		while (precisionNanos < NANOS_PER_SECOND && nanos % (precisionNanos * 10) == 0) {
 			precisionNanos *= 10;
 		}
-		return Duration.between(exact, rounded).abs().compareTo(Duration.ofNanos(precisionNanos)) < 0;
+		return Duration.between(exact, rounded).abs().compareTo(Duration.ofNanos(precisionNanos)) < 0
+				|| isStartOfSameDay(exact, rounded);
+	}
+
+	/** A {@code date} column keeps only the day, in the JVM's time zone or in UTC. */
+	private static boolean isStartOfSameDay(Temporal exact, Temporal rounded) {
+		if (exact instanceof LocalDateTime local) {
+			return local.truncatedTo(ChronoUnit.DAYS).equals(rounded);
+		}
+		return exact.isSupported(ChronoField.INSTANT_SECONDS) && Stream.of(ZoneId.systemDefault(), ZoneOffset.UTC)
+			.map((zone) -> Instant.from(exact).atZone(zone).truncatedTo(ChronoUnit.DAYS).toInstant())
+			.anyMatch(Instant.from(rounded)::equals);
 	}
 
 }
