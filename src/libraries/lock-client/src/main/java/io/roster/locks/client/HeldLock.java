@@ -227,12 +227,23 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	private synchronized void markLossAsSeen() {
-		this.isLossSeen |= unseenLoss() != null;
+		this.isLossSeen = !isValid() && this.loss != null;
 	}
 
 	/** Checks the deadline, and returns the loss unless the holder has seen it. */
 	synchronized @Nullable LostLock unseenLoss() {
-		return (isValid() || this.isLossSeen) ? null : this.loss;
+		return (isValid() || this.isLossSeen || hasOutlivedClient()) ? null : this.loss;
+	}
+
+	/**
+	 * Returns whether {@link #closeWithClient()} has left the lease in place, and its
+	 * holder is still in time or has already closed the lock.
+	 */
+	private synchronized boolean hasOutlivedClient() {
+		if (this.loss == null || this.loss.reason() != Reason.CLIENT_CLOSED || this.requests.options().renewed()) {
+			return false;
+		}
+		return this.closed || !this.requests.timeUntil(this.deadline).isZero();
 	}
 
 	/**

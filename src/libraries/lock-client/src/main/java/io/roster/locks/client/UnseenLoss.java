@@ -36,7 +36,17 @@ public final class UnseenLoss {
 	static LeaseLostException toException(LostLock loss, String end) {
 		return new LeaseLostException(("lock %s was lost before %s: %s. The work has run, and nothing was rolled back. "
 				+ "Another holder may have worked at the same time, so check the result before you repeat the work")
-			.formatted(loss.lock(), end, loss.detail()));
+			.formatted(loss.lock(), end, describe(loss.reason())));
+	}
+
+	/** The detail of a loss may advise a holder whose work is still running. */
+	private static String describe(LostLock.Reason reason) {
+		return switch (reason) {
+			case EXPIRED -> "its lease was not renewed in time";
+			case GONE -> "its lease has expired or was removed";
+			case REVOKED -> "an operator has revoked its lease";
+			case CLIENT_CLOSED -> "the client was closed";
+		};
 	}
 
 }

@@ -164,9 +164,37 @@ class HeldLockTests {
 		assertThat(client.heldLocks()).isEmpty();
 		assertThat(held.toString()).contains("remaining=PT0S");
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::close)
-			.withMessageContainingAll("lock a", "host is replaced", "The work has run, and nothing was rolled back");
+			.withMessageContainingAll("lock a",
+					": an operator has revoked its lease. The work has run, and nothing was rolled back");
 		assertThat(count(replica, "DELETE")).isOne();
 		held.close();
+	}
+
+	@Test
+	void closeDoesNotRepeatTheAdviceOfTheService() throws InterruptedException {
+		replica(holds("7"), answers(410, "{\"type\":\"urn:roster:problem:lease-gone\",\"detail\":\"Stop the work.\"}"));
+		HeldLock held = client().acquire("a");
+		held.onLost(this.lost::add);
+		this.time.pass(TTL.dividedBy(3));
+		awaitLost(1);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(held::close)
+			.withMessageContaining("closed: its lease has expired or was removed. The work has run");
+	}
+
+	@Test
+	void afterTheClientALeaseWithoutRenewalIsNoLossUntilItsDeadline() throws InterruptedException {
+		replica(holds("7"), holds("8"), holds("9"), RELEASED);
+		LockClient client = client();
+		HeldLock inTime = client.acquire("a", AcquireOptions.defaults().withoutRenewal());
+		HeldLock late = client.acquire("b", AcquireOptions.defaults().withoutRenewal());
+		HeldLock renewed = client.acquire("c");
+		client.close();
+		inTime.close();
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(renewed::close)
+			.withMessageContaining("the client was closed");
+		this.time.jump(TTL);
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(late::close);
+		inTime.close();
 	}
 
 	@Test
