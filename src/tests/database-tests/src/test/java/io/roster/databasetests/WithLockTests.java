@@ -276,12 +276,16 @@ class WithLockTests {
 		assertThat(total()).isZero();
 	}
 
-	/** Returns 0 once the client knows of the loss. The lock itself is not asked. */
 	private static long loseUnseen(HeldLock lock) {
-		endBehindItsBack(lock);
+		return loseUnseen(one, lock);
+	}
+
+	/** Returns 0 once the client knows of the loss. The lock itself is not asked. */
+	static long loseUnseen(ConfigurableApplicationContext shop, HeldLock lock) {
+		endBehindItsBack(shop, lock);
 		// The next renewal in the background would take seconds.
 		ReflectionTestUtils.invokeMethod(lock, "verifyLease");
-		await().atMost(BOUND).pollInterval(Duration.ofMillis(10)).until(() -> !locks(one).heldLocks().contains(lock));
+		await().atMost(BOUND).pollInterval(Duration.ofMillis(10)).until(() -> !locks(shop).heldLocks().contains(lock));
 		return 0;
 	}
 

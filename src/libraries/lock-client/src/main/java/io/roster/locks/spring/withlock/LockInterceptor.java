@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.locks.Mode;
+import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
@@ -49,6 +50,13 @@ public final class LockInterceptor implements MethodInterceptor {
 
 	private static final String ADVICE_FOR_TESTS = "In a test, use @EmbeddedRoster. To run without locks, "
 			+ "see \"Tests without @EmbeddedRoster\" in Roster's guide how-to/test-applications.md";
+
+	/**
+	 * The loss of a lease under which the work has finished. A retry proceeds with a
+	 * clone of the invocation, which shares its attributes, and must not repeat that
+	 * work.
+	 */
+	private static final String LOSS_ATTRIBUTE = LockInterceptor.class.getName() + ".loss";
 
 	private final Set<LockedMethod> warnedMethods = ConcurrentHashMap.newKeySet();
 
@@ -198,6 +206,10 @@ public final class LockInterceptor implements MethodInterceptor {
 	}
 
 	private @Nullable Object invokeUnderLock(LockedMethod method, MethodInvocation invocation) throws Throwable {
+		ProxyMethodInvocation attempt = (ProxyMethodInvocation) invocation;
+		if (attempt.getUserAttribute(LOSS_ATTRIBUTE) instanceof LeaseLostException earlierLoss) {
+			throw earlierLoss;
+		}
 		Object skippedResult = (method.resultType() == Optional.class) ? Optional.empty() : null;
 		LockedCall call = prepareCall(method, invocation);
 		if (call == null) {
@@ -216,7 +228,7 @@ public final class LockInterceptor implements MethodInterceptor {
 				continuesAsynchronously = true;
 				return endCallOnCompletion(stage, call);
 			}
-			call.requireNoUnseenLoss();
+			call.requireNoUnseenLoss((loss) -> attempt.setUserAttribute(LOSS_ATTRIBUTE, loss));
 			return result;
 		}
 		finally {

@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -500,10 +501,11 @@ public final class LockedCall {
 		return null;
 	}
 
-	/** Throws the exception of {@link #findUnseenLoss()}, if any. */
-	void requireNoUnseenLoss() {
+	/** Records and throws the exception of {@link #findUnseenLoss()}, if any. */
+	void requireNoUnseenLoss(Consumer<LeaseLostException> recorder) {
 		LeaseLostException loss = findUnseenLoss();
 		if (loss != null) {
+			recorder.accept(loss);
 			throw loss;
 		}
 	}

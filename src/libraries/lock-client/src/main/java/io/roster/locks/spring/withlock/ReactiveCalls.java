@@ -7,8 +7,10 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
 
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LeaseLostException;
 import org.jspecify.annotations.Nullable;
 import reactor.core.publisher.Flux;
 import reactor.core.publisher.Mono;
@@ -57,6 +59,11 @@ final class ReactiveCalls {
 
 	private static Flux<Object> acquireAndProceed(LockedCall call, ContextView context,
 			ProxyMethodInvocation invocation) {
+		AtomicReference<@Nullable LeaseLostException> loss = ReactiveRetries.lossOf(context, invocation);
+		LeaseLostException earlierLoss = loss.get();
+		if (earlierLoss != null) {
+			return Flux.error(earlierLoss);
+		}
 		LockedCall caller = context.getOrDefault(LockedCall.class, LockedCall.findCurrent());
 		Mono<Map<String, CallQueue>> reactiveLocks = Mono.just(Map.of());
 		if (TransactionHolds.HAS_TRANSACTIONS) {
@@ -68,7 +75,8 @@ final class ReactiveCalls {
 			return Mono.fromFuture(call.begin(caller, transactionLocks), true);
 		});
 		return granted.filter((mayRun) -> mayRun)
-			.flatMapMany((mayRun) -> proceed(call, invocation).concatWith(Mono.fromRunnable(call::requireNoUnseenLoss))
+			.flatMapMany((mayRun) -> proceed(call, invocation)
+				.concatWith(Mono.fromRunnable(() -> call.requireNoUnseenLoss(loss::set)))
 				.contextWrite(Context.of(LockedCall.class, call, HeldLock.class, call.firstLock())));
 	}
 

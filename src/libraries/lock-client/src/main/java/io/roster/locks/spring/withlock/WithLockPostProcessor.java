@@ -60,8 +60,9 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 	/**
 	 * Validates the bean's locked methods and, if it has any, records that the
 	 * application uses {@code @WithLock} and adds {@link TransactionHolds} as the bean's
-	 * last advice. Also adds the {@link CallOrigin} recorder as the first advice if such
-	 * a bean is already a proxy and is not frozen. Other beans are left unchanged.
+	 * last advice. Also adds the {@link CallOrigin} recorder and {@link ReactiveRetries}
+	 * as the first advice if such a bean is already a proxy and is not frozen. Other
+	 * beans are left unchanged.
 	 * @throws IllegalStateException if an annotation is invalid, if the bean calls its
 	 * own locked method, or if a scheduled locked method has no proxy
 	 */
@@ -80,6 +81,9 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 			this.usage.markFound();
 		}
 		if (!methods.isEmpty() && bean instanceof Advised proxy && !proxy.isFrozen()) {
+			if (methods.stream().anyMatch((method) -> method.isReactive() && method.isRetryable())) {
+				proxy.addAdvisor(0, this.annotation.createAdvisor(new ReactiveRetries()));
+			}
 			proxy.addAdvisor(0, this.annotation.createAdvisor(CallOrigin.createRecorder(beanName, this.detector)));
 		}
 		return super.postProcessAfterInitialization(bean, beanName);
