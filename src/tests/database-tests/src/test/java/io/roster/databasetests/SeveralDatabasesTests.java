@@ -49,6 +49,7 @@ import org.springframework.orm.jpa.persistenceunit.PersistenceManagedTypes;
 import org.springframework.orm.jpa.vendor.HibernateJpaVendorAdapter;
 import org.springframework.test.context.support.TestPropertySourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.springframework.transaction.annotation.Propagation;
 import org.springframework.transaction.annotation.Transactional;
 import org.springframework.transaction.jta.JtaTransactionManager;
 import org.springframework.transaction.support.TransactionTemplate;
@@ -176,6 +177,42 @@ class SeveralDatabasesTests {
 			call.run();
 		})).withMessageContaining("older than the lock");
 		assertThat(payments(ledger.local)).isOne();
+	}
+
+	@Test
+	void anUnfencedMethodOfAnotherManagerRunsIfItDeclaresThatItLeavesTheOlderSnapshot() {
+		Runnable payment = () -> pay(orders.local);
+		inSnapshotOfLedger(() -> bookings.inNewOrders(this.invoice, payment));
+		inSnapshotOfLedger(() -> bookings.outsideOfOrders(this.invoice, payment));
+		assertThatIllegalStateException()
+			.isThrownBy(() -> inSnapshotOfLedger(() -> bookings.unfencedInOrders(this.invoice, payment)))
+			.withMessageContainingAll("older than the lock", "REQUIRES_NEW");
+		assertThat(payments(orders.local)).isEqualTo(2);
+	}
+
+	@Test
+	void twoLockedCallsShareASnapshotIfTheirCallerNamesBothLocks() {
+		String other = UUID.randomUUID().toString();
+		Runnable transfer = () -> inTransaction("ledger", () -> {
+			bookings.unfenced(this.invoice, SeveralDatabasesTests::takeSnapshotOfLedger);
+			bookings.unfenced(other, () -> pay(ledger.local));
+		});
+		assertThatIllegalStateException().isThrownBy(transfer::run)
+			.withMessageContaining("name them all in one @WithLock on the caller");
+		bookings.withBoth(this.invoice, other, transfer);
+		assertThat(payments(ledger.local)).isOne();
+	}
+
+	private static void inSnapshotOfLedger(Runnable work) {
+		inTransaction("ledger", () -> {
+			takeSnapshotOfLedger();
+			work.run();
+		});
+	}
+
+	private static void takeSnapshotOfLedger() {
+		ledger.local.execute("set transaction isolation level repeatable read");
+		read(ledger.local);
 	}
 
 	@Test
@@ -470,6 +507,29 @@ class SeveralDatabasesTests {
 
 		@WithLock(NAME)
 		void unfenced(String invoice, Runnable work) {
+			work.run();
+		}
+
+		@WithLock({ NAME, "#{#other}" })
+		void withBoth(String invoice, String other, Runnable work) {
+			work.run();
+		}
+
+		@WithLock(NAME)
+		@Transactional("orders")
+		void unfencedInOrders(String invoice, Runnable work) {
+			work.run();
+		}
+
+		@WithLock(NAME)
+		@Transactional(value = "orders", propagation = Propagation.REQUIRES_NEW)
+		void inNewOrders(String invoice, Runnable work) {
+			work.run();
+		}
+
+		@WithLock(NAME)
+		@Transactional(value = "orders", propagation = Propagation.NOT_SUPPORTED)
+		void outsideOfOrders(String invoice, Runnable work) {
 			work.run();
 		}
 

@@ -15,7 +15,9 @@ import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.ConcurrencyFailureException;
+import org.springframework.transaction.TransactionDefinition;
 import org.springframework.transaction.TransactionExecution;
+import org.springframework.transaction.annotation.AnnotationTransactionAttributeSource;
 import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
@@ -145,6 +147,9 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 		if (!TransactionHolds.HAS_JDBC || call.method.isFenced() || !beganBeforeGrant || !canWrite) {
 			return;
 		}
+		if (leavesCallersTransaction(call.method)) {
+			return;
+		}
 		// A JTA transaction binds each connection only at its first use.
 		boolean bindsLate = isCurrent && this.traits != null && this.traits.isJta();
 		for (Object resource : bound) {
@@ -152,6 +157,21 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 				UnfencedSnapshots.check(resource, this.declaredIsolation, call.method);
 			}
 		}
+	}
+
+	/**
+	 * Only the declaration shows this with two transaction managers, because Spring does
+	 * not suspend the transaction of the other one.
+	 */
+	private static boolean leavesCallersTransaction(LockedMethod method) {
+		TransactionDefinition declared = new AnnotationTransactionAttributeSource(false)
+			.getTransactionAttribute(method.method(), null);
+		if (declared == null) {
+			return false;
+		}
+		int propagation = declared.getPropagationBehavior();
+		return propagation == TransactionDefinition.PROPAGATION_REQUIRES_NEW
+				|| propagation == TransactionDefinition.PROPAGATION_NOT_SUPPORTED;
 	}
 
 	private static boolean isOwned(Object resource) {

@@ -17,8 +17,8 @@ import org.springframework.jdbc.datasource.ConnectionHolder;
 public final class UnfencedSnapshots {
 
 	private static final String PROBLEM = " runs in a REPEATABLE_READ transaction whose snapshot may be older than the lock. "
-			+ "Take the lock before the transaction begins, use READ_COMMITTED, or set fenced = true. "
-			+ "If the method does not need that transaction, give it the propagation REQUIRES_NEW or NOT_SUPPORTED";
+			+ "Take the locks first (name them all in one @WithLock on the caller), use READ_COMMITTED, "
+			+ "or set fenced = true. Or leave that transaction by REQUIRES_NEW or NOT_SUPPORTED";
 
 	private UnfencedSnapshots() {
 	}
