@@ -76,7 +76,7 @@ class TenantRoutingTests {
 		assertThat(application.getBean(PlatformTransactionManager.class)).isInstanceOf(JpaTransactionManager.class);
 		int lookups = LOOKUPS.get();
 		assertThatIllegalStateException().isThrownBy(() -> payments.fenced(() -> asAcme(() -> pay(1))))
-			.withMessageContainingAll("Payments.fenced ", "Choose the tenant before the call",
+			.withMessageContainingAll("Payments.fenced ", "Choose the tenant before the call", "replicas",
 					"callerChoosesDatabase = true");
 		assertThat(LOOKUPS).hasValue(lookups);
 		assertThat(paid(MAIN)).isEmpty();

@@ -95,9 +95,10 @@ public @interface WithLock {
 	/**
 	 * Declares that the database of a {@link #fenced()} method is settled before the
 	 * call. With a {@code LazyConnectionDataSourceProxy} over a routing data source, the
-	 * caller has chosen the tenant. With JTA, the caller's transaction has already used,
-	 * through Spring JDBC, each database in which the method writes. Roster cannot
-	 * observe either, so such a call fails without this declaration.
+	 * caller has chosen the tenant, or only read-only transactions are routed, to
+	 * replicas. With JTA, the caller's transaction has already used, through Spring JDBC,
+	 * each database in which the method writes. Roster cannot observe either, so such a
+	 * call fails without this declaration.
 	 * @return whether the method leaves the choice of the database to its caller
 	 */
 	boolean callerChoosesDatabase() default false;

@@ -93,7 +93,8 @@ public final class JdbcFence {
 				throw new IllegalStateException(method + " is fenced, and its transaction has a "
 						+ "LazyConnectionDataSourceProxy over an AbstractRoutingDataSource. The check of the token "
 						+ "would choose the database before the method runs. Choose the tenant before the call, "
-						+ "and set callerChoosesDatabase = true in @WithLock");
+						+ "and set callerChoosesDatabase = true in @WithLock. If the routing only sends "
+						+ "read-only transactions to replicas, the attribute is enough");
 			}
 		}
 	}

@@ -1,13 +1,16 @@
 package io.roster.locks.spring.withlock.method;
 
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -159,7 +162,7 @@ public final class ReturnedWork {
 	public @Nullable IllegalStateException findFailure(@Nullable Object value) {
 		Class<?> work = inspect(() -> {
 			Object content = unwrap(value);
-			return (content != null && hasWorkLeft(content)) ? content.getClass() : null;
+			return (content != null && hasWorkLeft(content)) ? findPublicType(content.getClass()) : null;
 		});
 		if (work == null) {
 			return null;
@@ -201,6 +204,15 @@ public final class ReturnedWork {
 			return unwrap(entity.getBody());
 		}
 		return result;
+	}
+
+	/** The class of a value, such as a stream's, is often one that users do not know. */
+	private static Class<?> findPublicType(Class<?> work) {
+		Stream<Class<?>> classes = Stream.<Class<?>>iterate(work, Objects::nonNull, Class::getSuperclass);
+		return Stream.concat(classes, ClassUtils.getAllInterfacesForClassAsSet(work).stream())
+			.filter((type) -> Modifier.isPublic(type.getModifiers()) && CARRIES_WORK.get(type))
+			.findFirst()
+			.orElse(work);
 	}
 
 	private static String nameOf(Class<?> type) {

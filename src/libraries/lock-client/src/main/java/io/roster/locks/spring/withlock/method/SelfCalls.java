@@ -219,6 +219,10 @@ public final class SelfCalls {
 		if (!(entry instanceof Method method) || LockedMethod.isLifecycleCallback(method)) {
 			remedy = "Call it from another bean, in an @EventListener(ApplicationReadyEvent.class)";
 		}
+		else if (!Modifier.isPublic(method.getModifiers())) {
+			remedy += ". If %s runs only under that lock, make it private, or give it @WithLock"
+				.formatted(nameOf(entry));
+		}
 		return ("@WithLock on %s cannot work: %s calls it on 'this', which takes no lock (in %s). %s. "
 				+ "If this call needs no lock, move the work into a private method, and call that")
 			.formatted(ClassUtils.getQualifiedMethodName(locked), nameOf(entry), place, remedy);

@@ -104,6 +104,13 @@ class ReturnedWorkTests {
 	}
 
 	@Test
+	void aResultOfAHiddenClassIsNamedByItsKindOfWork() {
+		ReturnedWork work = new ReturnedWork(method("anything"), false);
+		assertThat(work.findFailure(Stream.of("a"))).hasMessageContaining("has returned a Stream,");
+		assertThat(work.findFailure(Flux.just("a"))).hasMessageContaining("has returned a Flux,");
+	}
+
+	@Test
 	void ordinaryResultsAreAccepted() {
 		Projection projection = new SpelAwareProxyProjectionFactory().createProjection(Projection.class,
 				Map.of("name", "alice"));

@@ -87,6 +87,13 @@ class SelfCallsTests {
 						"(in SelfCallsTests.PrivateMethods.one, line ", "Call it from another bean"));
 	}
 
+	@Test
+	void aHelperOfALockedMethodGetsItsOwnRemedy() {
+		assertThatIllegalStateException().isThrownBy(() -> SelfCalls.reject(VisibleHelper.class, this.annotation))
+			.withMessageContaining("If SelfCallsTests.VisibleHelper.step runs only under that lock, "
+					+ "make it private, or give it @WithLock");
+	}
+
 	/** Without a client, the attempt to take the lock fails. */
 	@ParameterizedTest
 	@ValueSource(classes = { OwnProxy.class, FinalCaller.class })
@@ -139,6 +146,19 @@ class SelfCallsTests {
 			}
 
 		}.loadClass(Loop.class.getName());
+	}
+
+	static class VisibleHelper extends Accounts {
+
+		@WithLock("account-#{#id}")
+		public void close(long id) {
+			step(id);
+		}
+
+		protected void step(long id) {
+			debit(id);
+		}
+
 	}
 
 	static class Accounts {
