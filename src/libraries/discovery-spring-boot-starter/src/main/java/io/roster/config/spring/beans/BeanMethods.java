@@ -1,6 +1,7 @@
 package io.roster.config.spring.beans;
 
 import java.lang.reflect.Executable;
+import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,16 +29,18 @@ import org.springframework.util.ReflectionUtils;
  *
  * @param type the class of the bean
  * @param definition the definition of the bean
+ * @param isApplicationClass tests the name of a class
  */
-record BeanMethods(Class<?> type, RootBeanDefinition definition) {
+record BeanMethods(Class<?> type, RootBeanDefinition definition, Predicate<String> isApplicationClass) {
 
 	private static final List<String> INITIALIZING_ANNOTATIONS = List.of("jakarta.annotation.PostConstruct",
 			"jakarta.annotation.Resource", "jakarta.inject.Inject",
 			"org.springframework.beans.factory.annotation.Autowired");
 
 	/** Matches the simple name of an interface, and the name of one of its methods. */
-	private static final Pattern INITIALIZING_CALLBACKS = Pattern.compile("\\w*(Configurer|Customizer|Aware)\\..*"
-			+ "|(InitializingBean|SmartInitializingSingleton)\\..*|FactoryBean\\.getObject|Lifecycle\\.start");
+	private static final Pattern INITIALIZING_CALLBACKS = Pattern
+		.compile("\\w*(Configurer|(?<!Request)Customizer)\\..*|\\w*Aware\\.set.*"
+				+ "|(InitializingBean|SmartInitializingSingleton)\\..*|FactoryBean\\.getObject|Lifecycle\\.start");
 
 	private static final Pattern RUNNERS = Pattern.compile("(Application|CommandLine)Runner\\.run");
 
@@ -76,6 +79,14 @@ record BeanMethods(Class<?> type, RootBeanDefinition definition) {
 		return find((method) -> listensTo(method, CHANGE_EVENTS));
 	}
 
+	/** Returns whether the bean is an object of the class, or has a field for one. */
+	boolean holds(Class<?> held) {
+		List<Field> fields = new ArrayList<>();
+		ReflectionUtils.doWithFields(this.type, fields::add,
+				(field) -> field.getType() != Object.class && field.getType().isAssignableFrom(held));
+		return held.isAssignableFrom(this.type) || !fields.isEmpty();
+	}
+
 	private List<Method> find(Predicate<Method> filter) {
 		return Stream.of(ReflectionUtils.getUniqueDeclaredMethods(this.type, ReflectionUtils.USER_DECLARED_METHODS))
 			.filter(filter)
@@ -85,9 +96,9 @@ record BeanMethods(Class<?> type, RootBeanDefinition definition) {
 	private boolean isCallback(Method method, Pattern callbacks) {
 		for (Class<?> implemented : ClassUtils.getAllInterfacesForClassAsSet(this.type)) {
 			for (Method declared : implemented.getMethods()) {
-				if (declared.getName().equals(method.getName())
-						&& callbacks.matcher(declared.getDeclaringClass().getSimpleName() + "." + declared.getName())
-							.matches()) {
+				Class<?> owner = declared.getDeclaringClass();
+				if (declared.getName().equals(method.getName()) && !this.isApplicationClass.test(owner.getName())
+						&& callbacks.matcher(owner.getSimpleName() + "." + declared.getName()).matches()) {
 					return true;
 				}
 			}

@@ -28,11 +28,9 @@ import org.springframework.util.ReflectionUtils;
  * from the property.
  *
  * @param bean the bean
- * @param isApplicationClass tests the name of a class
  * @param trace returns what the given methods of a class read and write
  */
-record BoundFields(BeanMethods bean, Predicate<String> isApplicationClass,
-		BiFunction<Class<?>, List<Method>, Reads> trace) {
+record BoundFields(BeanMethods bean, BiFunction<Class<?>, List<Method>, Reads> trace) {
 
 	/**
 	 * Returns the paths to the fields, each from the bean through its nested objects. The
@@ -111,7 +109,7 @@ record BoundFields(BeanMethods bean, Predicate<String> isApplicationClass,
 	 * classes in code that is not examined.
 	 */
 	private boolean isChangedInPlace(Class<?> nested) {
-		return this.bean.definition().isSingleton() && this.isApplicationClass.test(nested.getName())
+		return this.bean.definition().isSingleton() && this.bean.isApplicationClass().test(nested.getName())
 				&& CopiedProperties.isMutableBean(nested);
 	}
 

@@ -78,7 +78,7 @@ final class Bytecode {
 			if (!hasCode || !this.wanted.equals(name + descriptor)) {
 				return null;
 			}
-			this.found = new MethodFlow();
+			this.found = new MethodFlow(access, descriptor);
 			return this.found;
 		}
 

@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 
 import io.roster.config.spring.beans.MethodFlow.Call;
 import io.roster.config.spring.beans.MethodFlow.FieldAccess;
+import io.roster.config.spring.beans.MethodFlow.Instance;
+import io.roster.config.spring.beans.MethodFlow.Lambda;
 import io.roster.config.spring.beans.MethodFlow.Source;
 import org.jspecify.annotations.Nullable;
 
@@ -37,16 +39,21 @@ final class CallTrace {
 
 	private final Collection<Class<?>> implementations;
 
+	private final Predicate<Class<?>> isHeld;
+
 	private final Reads reads = new Reads();
 
 	/**
 	 * Creates a trace.
 	 * @param implementations the classes that may be behind an interface or a superclass
+	 * @param isHeld tests whether the bean is seen to keep an object of a class
 	 */
-	CallTrace(Bytecode bytecode, Predicate<String> isApplicationClass, Collection<Class<?>> implementations) {
+	CallTrace(Bytecode bytecode, Predicate<String> isApplicationClass, Collection<Class<?>> implementations,
+			Predicate<Class<?>> isHeld) {
 		this.bytecode = bytecode;
 		this.isApplicationClass = isApplicationClass;
 		this.implementations = implementations;
+		this.isHeld = isHeld;
 	}
 
 	Reads reads() {
@@ -111,8 +118,13 @@ final class CallTrace {
 				if (visit.isResultKept()) {
 					kept.addAll(flow.returned);
 				}
+				List<Call> lambdas = flow.lambdas.stream()
+					.filter((each) -> !isHeld(each, type))
+					.map(Lambda::body)
+					.toList();
+				kept.addAll(lambdas);
 				record(flow, kept, type, visit.receiver());
-				return flow.calls.stream()
+				return Stream.concat(flow.calls.stream(), lambdas.stream())
 					.flatMap((call) -> targets(call, kept.contains(call), type, visit.receiver()).stream())
 					.toList();
 			}
@@ -121,6 +133,18 @@ final class CallTrace {
 			this.reads.unexamined.add(visit.owner().getName());
 		}
 		return List.of();
+	}
+
+	/** A lambda counts as run at once, unless the bean keeps it or what it reads from. */
+	private boolean isHeld(Lambda lambda, Class<?> caller) {
+		return isHeld(lambda.type(), caller) || lambda.captures()
+			.stream()
+			.anyMatch((each) -> this.isApplicationClass.test(each.getClassName()) && isHeld(each, caller));
+	}
+
+	private boolean isHeld(Type type, Class<?> caller) {
+		Class<?> loaded = load(type.getInternalName(), caller);
+		return loaded == null || this.isHeld.test(loaded);
 	}
 
 	private boolean isImplemented(Class<?> type) {
@@ -139,6 +163,11 @@ final class CallTrace {
 					this.reads.fields.computeIfAbsent(narrow(owner, receiver), (absent) -> new HashSet<>())
 						.add(field.name());
 				}
+			}
+		}
+		for (Source source : flow.handedOver) {
+			if (source instanceof Instance instance && !isHeld(instance.type(), caller)) {
+				this.reads.handedOver.add(instance.type().getClassName());
 			}
 		}
 		flow.written.forEach((field) -> this.reads.written.add(field.name()));

@@ -1,12 +1,12 @@
 package io.roster.config.spring.beans;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +32,9 @@ final class MethodFlow extends MethodVisitor {
 			+ "|org/apache/commons/logging/Log|org/apache/logging/log4j/Logger|java/util/logging/Logger"
 			+ "|java/lang/System\\$Logger|java/io/PrintStream|org/springframework/core/log/LogAccessor");
 
-	private static final Pattern CHECKS = Pattern.compile(".*/(Assert|Preconditions|Validate)");
+	/** The methods that only check their arguments, unless their result is used. */
+	private static final Pattern CHECKS = Pattern.compile(".*/(Assert|Preconditions|Validate|Objects|Intrinsics)\\..*"
+			+ "|java/.*\\.(create|compile|parse\\w*|valueOf|of)\\(.*");
 
 	/**
 	 * The classes whose methods are assumed to pass their arguments only to the result.
@@ -42,7 +44,11 @@ final class MethodFlow extends MethodVisitor {
 	/** The methods that do not call a lambda again after the start. */
 	private static final Pattern RUNS_LAMBDA_ONCE = Pattern.compile("java/util/(Optional\\w*|stream/\\w+)\\..*"
 			+ "|.*\\.(forEach|computeIfAbsent)\\(.*|.*/PropertyMapper\\b.*|kotlin/LazyKt\\..*"
-			+ "|.*Builder\\.\\w+\\(Ljava/util/function/Consumer;\\).*");
+			+ "|.*Builder\\.\\w+\\(Ljava/util/function/Consumer;\\).*|(?!java/).*\\)Ljava/lang/Object;");
+
+	/** The methods that are known to keep their arguments for each later call. */
+	private static final Pattern KEEPS_ARGUMENTS = Pattern.compile("io/micrometer/.*([Gg]auge|Function).*"
+			+ "|.*\\.defaultRequest\\(.*|(?!java/).*(Interceptor|Filter|FilterFunction|HandlerFunction);.*\\).*");
 
 	/** All calls, except those in lambdas that may run later. */
 	final Set<Call> calls = new HashSet<>();
@@ -60,6 +66,12 @@ final class MethodFlow extends MethodVisitor {
 	/** The declared types of the objects that are passed to lambdas and constructors. */
 	final Set<Type> captured = new HashSet<>();
 
+	/** The arguments of calls. An {@link Instance} among them cannot be followed. */
+	final Set<Source> handedOver = new HashSet<>();
+
+	/** The lambdas that may run at once or later. */
+	final Set<Lambda> lambdas = new HashSet<>();
+
 	boolean hasRefreshScope;
 
 	private final Map<Integer, Set<Source>> variables = new HashMap<>();
@@ -71,8 +83,13 @@ final class MethodFlow extends MethodVisitor {
 
 	private Statement statement = new Statement();
 
-	MethodFlow() {
+	MethodFlow(int access, String descriptor) {
 		super(SpringAsmInfo.ASM_VERSION);
+		int index = ((access & Opcodes.ACC_STATIC) != 0) ? 0 : 1;
+		for (Type parameter : Type.getArgumentTypes(descriptor)) {
+			this.variables.put(index, new HashSet<>(Set.of(new Instance(parameter))));
+			index += parameter.getSize();
+		}
 	}
 
 	@Override
@@ -85,7 +102,8 @@ final class MethodFlow extends MethodVisitor {
 	public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
 		FieldAccess field = new FieldAccess(owner, name);
 		if (opcode == Opcodes.GETFIELD || opcode == Opcodes.GETSTATIC) {
-			this.statement.values.add(field);
+			this.statement.values.remove(new Instance(Type.getObjectType(owner)));
+			this.statement.values.addAll(List.of(field, new Instance(Type.getType(descriptor))));
 			return;
 		}
 		this.written.add(field);
@@ -108,31 +126,58 @@ final class MethodFlow extends MethodVisitor {
 
 	@Override
 	public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+		String signature = owner + "." + name + descriptor;
+		boolean isCheck = CHECKS.matcher(signature).matches();
+		// A method reference checks a duplicate of its receiver, and keeps the original.
+		this.statement.endsWithCheck = isCheck && !this.statement.hasDuplicate;
 		this.statement.hasDuplicate = false;
 		boolean isVoid = descriptor.endsWith(")V");
-		if (isVoid && owner.equals("kotlin/jvm/internal/Intrinsics")) {
+		if (isVoid && owner.equals("kotlin/jvm/internal/Intrinsics") && !name.contains("Parameter")) {
 			// Kotlin checks for null in the middle of a statement.
 			return;
 		}
-		if (RUNS_LAMBDA_ONCE.matcher(owner + "." + name + descriptor).matches()) {
-			this.statement.lambdas.forEach(this::addResult);
+		boolean onlyLooks = (isVoid && isCheck) || LOGGERS.matcher(owner).matches();
+		if (onlyLooks || KEEPS_ARGUMENTS.matcher(signature).matches()) {
+			takeLambdas(descriptor);
+			this.statement.values.removeIf(Instance.class::isInstance);
 		}
-		this.statement.lambdas.clear();
-		if (isVoid && CHECKS.matcher(owner).matches()) {
-			this.statement = new Statement();
+		else if (RUNS_LAMBDA_ONCE.matcher(signature).matches()) {
+			takeLambdas(descriptor).forEach(this::addResult);
 		}
-		else if (!LOGGERS.matcher(owner).matches()) {
-			visitCall(new Call(owner, name, descriptor,
-					opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE));
+		if (!onlyLooks) {
+			boolean isVirtual = opcode == Opcodes.INVOKEVIRTUAL || opcode == Opcodes.INVOKEINTERFACE;
+			visitCall(new Call(owner, name, descriptor, isVirtual), opcode == Opcodes.INVOKESTATIC);
 		}
 		else if (isVoid || name.equals("printf")) {
 			this.statement = new Statement();
 		}
 	}
 
-	private void visitCall(Call call) {
+	private List<Call> takeLambdas(String descriptor) {
+		List<Lambda> taken = this.statement.lambdas.stream()
+			.filter((each) -> descriptor.contains(each.type().getDescriptor()))
+			.toList();
+		taken.forEach(this.lambdas::remove);
+		return taken.stream().map(Lambda::body).toList();
+	}
+
+	/** Forgets the objects that can be followed, because the callee names their class. */
+	private void takeInstances(String descriptor) {
+		Stream.of(Type.getArgumentTypes(descriptor)).map(Instance::new).forEach(this.statement.values::remove);
+	}
+
+	private void visitCall(Call call, boolean isStatic) {
+		this.statement.values.remove(new Instance(Type.getObjectType(call.owner())));
+		boolean isAnonymous = call.owner().matches(".*\\$\\d+");
+		if (!isAnonymous) {
+			takeInstances(call.descriptor());
+		}
 		if (!call.descriptor().startsWith("()") && !FUNCTIONS.matcher(call.owner()).matches()) {
-			this.kept.addAll(this.statement.values);
+			this.handedOver.addAll(this.statement.values);
+			boolean testsOrFormats = isStatic && call.descriptor().matches(".*\\)(Z|Ljava/lang/String;)");
+			if (!testsOrFormats) {
+				this.kept.addAll(this.statement.values);
+			}
 		}
 		if (call.name().equals("<init>") && this.statement.newObjects > 0) {
 			this.statement.newObjects--;
@@ -145,6 +190,7 @@ final class MethodFlow extends MethodVisitor {
 		}
 		else {
 			addResult(call);
+			this.statement.values.add(new Instance(Type.getReturnType(call.descriptor())));
 		}
 	}
 
@@ -158,12 +204,16 @@ final class MethodFlow extends MethodVisitor {
 	public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
 		if (bootstrap.getOwner().equals("java/lang/invoke/LambdaMetafactory") && arguments[1] instanceof Handle body) {
 			Call lambda = new Call(body.getOwner(), body.getName(), body.getDesc(), body.isInterface());
-			this.captured.addAll(List.of(Type.getArgumentTypes(descriptor)));
-			if (descriptor.endsWith("Customizer;")) {
+			List<Type> captures = List.of(Type.getArgumentTypes(descriptor));
+			this.captured.addAll(captures);
+			takeInstances(descriptor);
+			if (descriptor.matches(".*(?<!Request)Customizer;")) {
 				addResult(lambda);
 			}
 			else {
-				this.statement.lambdas.add(lambda);
+				Lambda undecided = new Lambda(lambda, Type.getReturnType(descriptor), captures);
+				this.statement.lambdas.add(undecided);
+				this.lambdas.add(undecided);
 			}
 		}
 	}
@@ -183,10 +233,11 @@ final class MethodFlow extends MethodVisitor {
 		boolean isArrayAssignment = opcode >= Opcodes.IASTORE && opcode <= Opcodes.SASTORE
 				&& !this.statement.hasNewArray;
 		this.statement.hasDuplicate = opcode >= Opcodes.DUP && opcode <= Opcodes.DUP2_X2;
-		if (opcode == Opcodes.ATHROW) {
+		boolean isDropped = opcode == Opcodes.POP || opcode == Opcodes.POP2;
+		if (opcode == Opcodes.ATHROW || (isDropped && this.statement.endsWithCheck)) {
 			this.statement = new Statement();
 		}
-		else if (opcode == Opcodes.POP || opcode == Opcodes.POP2) {
+		else if (isDropped) {
 			this.statement.values.remove(this.statement.lastResult);
 			endStatement(this.kept);
 		}
@@ -234,7 +285,7 @@ final class MethodFlow extends MethodVisitor {
 	}
 
 	/** The origin of a value. */
-	sealed interface Source permits FieldAccess, Call {
+	sealed interface Source permits FieldAccess, Call, Instance {
 
 	}
 
@@ -244,12 +295,18 @@ final class MethodFlow extends MethodVisitor {
 	record Call(String owner, String name, String descriptor, boolean isVirtual) implements Source {
 	}
 
+	record Lambda(Call body, Type type, List<Type> captures) {
+	}
+
+	/** A variable, field or result, known only by its declared type. */
+	record Instance(Type type) implements Source {
+	}
+
 	private static final class Statement {
 
 		final Set<Source> values = new HashSet<>();
 
-		/** The lambdas that the next call gets. */
-		final List<Call> lambdas = new ArrayList<>();
+		final Set<Lambda> lambdas = new HashSet<>();
 
 		@Nullable Call lastResult;
 
@@ -261,6 +318,8 @@ final class MethodFlow extends MethodVisitor {
 
 		/** In {@code a = b = value}, the value outlives the first assignment. */
 		boolean hasDuplicate;
+
+		boolean endsWithCheck;
 
 	}
 

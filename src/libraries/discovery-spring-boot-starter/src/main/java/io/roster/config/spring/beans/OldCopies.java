@@ -69,8 +69,8 @@ final class OldCopies {
 		if (outdated.isEmpty() || !isKnown(source)) {
 			return Optional.empty();
 		}
-		BoundFields fields = new BoundFields(methodsOf(source), this.isApplicationClass,
-				(type, methods) -> trace(Set.of(type)).addKept(type, methods).reads());
+		BoundFields fields = new BoundFields(methodsOf(source),
+				(type, methods) -> trace(Set.of(type), (held) -> true).addKept(type, methods).reads());
 		try {
 			return find(new Source(source, fields.paths(names)), outdated, new HashSet<>(Set.of(source)));
 		}
@@ -125,16 +125,17 @@ final class OldCopies {
 		Set<Class<?>> collaborators = closure(name, this::dependenciesOf).stream()
 			.map(this::typeOf)
 			.collect(Collectors.toSet());
-		Reads start = trace(collaborators).addKept(bean.type(), bean.builders())
+		Predicate<Class<?>> isHeld = isApplicationBean(name) ? bean::holds : (type) -> true;
+		Reads start = trace(collaborators, isHeld).addKept(bean.type(), bean.builders())
 			.addStored(bean.type(), bean.firstTasks())
 			.reads();
-		Reads change = trace(collaborators).addKept(bean.type(), bean.changeListeners()).reads();
+		Reads change = trace(collaborators, isHeld).addKept(bean.type(), bean.changeListeners()).reads();
 		Injections injections = new Injections(this.beans, bean.type(), bean.definition().getResolvedFactoryMethod());
 		return new BeanCode(start, change, injections.expressions());
 	}
 
-	private CallTrace trace(Set<Class<?>> implementations) {
-		return new CallTrace(this.bytecode, this.isApplicationClass, implementations);
+	private CallTrace trace(Set<Class<?>> implementations, Predicate<Class<?>> isHeld) {
+		return new CallTrace(this.bytecode, this.isApplicationClass, implementations, isHeld);
 	}
 
 	private boolean isApplicationBean(String name) {
@@ -178,7 +179,7 @@ final class OldCopies {
 	}
 
 	private BeanMethods methodsOf(String name) {
-		return new BeanMethods(typeOf(name), definitionOf(name));
+		return new BeanMethods(typeOf(name), definitionOf(name), this.isApplicationClass);
 	}
 
 	private Class<?> typeOf(String name) {
@@ -250,7 +251,15 @@ final class OldCopies {
 			if (isInjectedInto(other) && (keepsInstance(other) || keepsUnexaminedResult(other))) {
 				return true;
 			}
-			return this.paths.stream().anyMatch((path) -> keepsField(other, path) || namesField(other, path));
+			return this.paths.stream()
+				.anyMatch((path) -> keepsField(other, path) || namesField(other, path) || handsOver(other, path));
+		}
+
+		/** Code that gets a properties bean as a supertype may copy all of it. */
+		private boolean handsOver(String other, List<Fields> path) {
+			Set<String> objects = codeOf(other).start().handedOver;
+			return this.dependents.contains(other) && BoundFields.findPrefix(this.type, definitionOf(this.name)) != null
+					&& (includesType(objects) || objects.contains(path.get(path.size() - 1).type().getName()));
 		}
 
 		/**

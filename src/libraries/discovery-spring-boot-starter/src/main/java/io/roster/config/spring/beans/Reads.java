@@ -23,6 +23,9 @@ final class Reads {
 	/** The names of the classes whose instances lambdas and new objects have received. */
 	final Set<String> captured = new HashSet<>();
 
+	/** The names of the classes whose instances may have been copied unseen. */
+	final Set<String> handedOver = new HashSet<>();
+
 	boolean hasUnreadableCode;
 
 	/**

@@ -5,20 +5,26 @@ import java.io.InputStream;
 import java.io.StringWriter;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
+import java.net.URI;
 import java.net.URL;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.annotation.PostConstruct;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -26,7 +32,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.beans.BeanUtils;
 import org.springframework.beans.factory.InitializingBean;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Autowired;
@@ -36,8 +44,13 @@ import org.springframework.boot.CommandLineRunner;
 import org.springframework.boot.context.event.ApplicationReadyEvent;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.source.ConfigurationPropertyName;
+import org.springframework.boot.webflux.autoconfigure.WebFluxProperties;
 import org.springframework.cloud.context.config.annotation.RefreshScope;
 import org.springframework.cloud.context.environment.EnvironmentChangeEvent;
+import org.springframework.cloud.gateway.handler.predicate.PathRoutePredicateFactory;
+import org.springframework.cloud.gateway.route.RouteLocator;
+import org.springframework.cloud.gateway.route.builder.RouteLocatorBuilder;
+import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -45,11 +58,18 @@ import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Scope;
 import org.springframework.context.event.EventListener;
 import org.springframework.core.OverridingClassLoader;
+import org.springframework.core.retry.RetryException;
+import org.springframework.core.retry.RetryTemplate;
+import org.springframework.core.retry.Retryable;
 import org.springframework.util.Assert;
 import org.springframework.util.ClassUtils;
+import org.springframework.util.StringUtils;
 import org.springframework.web.client.RestClient;
 import org.springframework.web.servlet.config.annotation.CorsRegistry;
 import org.springframework.web.servlet.config.annotation.WebMvcConfigurer;
+import org.springframework.web.servlet.function.RouterFunction;
+import org.springframework.web.servlet.function.RouterFunctions;
+import org.springframework.web.servlet.function.ServerResponse;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -463,6 +483,185 @@ class OldCopiesTests {
 
 		AtOnceInLambda(Ride ride) {
 			this.price = Optional.of(ride).map(Ride::getPrice).orElse(0);
+		}
+
+	}
+
+	@Copies({ "ride.host", "ride.price", "rental.price" })
+	static class HandsOverLambdas {
+
+		@Bean
+		PathRoutePredicateFactory paths() {
+			return new PathRoutePredicateFactory(new WebFluxProperties());
+		}
+
+		@Bean
+		RouteLocator routes(Ride ride, ConfigurableApplicationContext context) {
+			return new RouteLocatorBuilder(context).routes()
+				.route("a", (route) -> route.path("/a").uri("http://" + ride.host))
+				.build();
+		}
+
+		@Bean
+		Fare retried(Ride ride) throws RetryException {
+			return new Fare(new RetryTemplate().execute(() -> ride.getPrice()));
+		}
+
+		@Bean
+		Fare awaited(Rental rental) {
+			Supplier<Integer> price = rental::getPrice;
+			return new Fare(CompletableFuture.supplyAsync(price, Runnable::run).join());
+		}
+
+	}
+
+	@Copies("ride.price")
+	static class KeepsReferenceAndResultOfLambda extends AtEachCall {
+
+		final int price;
+
+		KeepsReferenceAndResultOfLambda(Ride ride) throws RetryException {
+			super(ride);
+			this.price = new RetryTemplate().execute(ride::getPrice);
+			new CompletableFuture<String>().thenAccept((path) -> new StringWriter().write(ride.host + path));
+		}
+
+	}
+
+	@Copies("rental.price")
+	static class HandsOverProperties {
+
+		@Bean
+		Prices copy(Rental rental) {
+			Prices copy = new Prices();
+			BeanUtils.copyProperties(rental, copy);
+			return copy;
+		}
+
+	}
+
+	@Copies("rental.price")
+	static class HandsOverField {
+
+		@Autowired
+		Rental rental;
+
+		@Bean
+		Map<?, ?> converted() {
+			return new JsonMapper().convertValue(this.rental, Map.class);
+		}
+
+	}
+
+	@Copies("rental.price")
+	static class HandsOverAnonymousClass {
+
+		@Bean
+		Fare awaited(Rental rental) throws RetryException {
+			return new Fare(new RetryTemplate().execute(new Retryable<Integer>() {
+
+				@Override
+				public Integer execute() {
+					return rental.getPrice();
+				}
+
+			}));
+		}
+
+	}
+
+	@Copies({})
+	static class LaterInLibraries {
+
+		@Bean
+		Gauge gauge(Ride ride) {
+			return Gauge.builder("price", ride, Ride::getPrice).register(new SimpleMeterRegistry());
+		}
+
+		@Bean
+		RestClient client(Ride ride) {
+			return RestClient.builder().defaultRequest((request) -> request.header("Host", ride.host)).build();
+		}
+
+		@Bean
+		RouterFunction<ServerResponse> page(Ride ride) {
+			return RouterFunctions.route().GET("/", (request) -> ServerResponse.ok().body(ride.host)).build();
+		}
+
+		@Bean
+		Meter meter(Rental rental) {
+			return new Meter(rental::getPrice);
+		}
+
+		record Meter(IntSupplier price) {
+		}
+
+	}
+
+	@Copies({})
+	static class ChecksWithFunctions extends AtEachCall {
+
+		ChecksWithFunctions(Ride ride) {
+			super(ride);
+			if (!StringUtils.hasText(ride.host)) {
+				throw new IllegalStateException("no host");
+			}
+			Objects.requireNonNull(ride.window, "window");
+			URI.create(ride.url);
+			log.info("Price: {}", mask(ride.getPrice()));
+		}
+
+		static String mask(int price) {
+			return price / 10 + "*";
+		}
+
+	}
+
+	@Copies({ "ride.host", "ride.stops[0]", "ride.price", "ride.window.from" })
+	static class CopiesWithFunctions {
+
+		final Window window;
+
+		final Predicate<String> isStop;
+
+		final String price;
+
+		CopiesWithFunctions(Ride ride) {
+			this.window = Objects.requireNonNull(ride.window);
+			this.isStop = ride.stops::contains;
+			this.price = ChecksWithFunctions.mask(ride.getPrice());
+			remember(ride.host);
+		}
+
+		static boolean remember(String host) {
+			return new ArrayList<String>().add(host);
+		}
+
+	}
+
+	interface AuditorAware {
+
+		String getCurrentAuditor();
+
+	}
+
+	interface PriceCustomizer {
+
+		int customize(int price);
+
+	}
+
+	@Copies({})
+	record CalledBackEachTime(Ride ride) implements AuditorAware, PriceCustomizer {
+
+		@Override
+		public String getCurrentAuditor() {
+			return this.ride.host;
+		}
+
+		@Override
+		public int customize(int price) {
+			return price + this.ride.getPrice();
 		}
 
 	}
