@@ -10,6 +10,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
+import io.roster.locks.Mode;
+import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
@@ -94,14 +96,28 @@ class ShedLockTests {
 	}
 
 	@Test
-	void applicationsWithTheirOwnTasksAreIndependent() {
+	void oneInstanceWaitsForTheTaskOfAnotherApplication() {
 		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
 				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
 			SimpleLock first = lock(new RosterLockProvider(orders), LONG, Duration.ZERO).orElseThrow();
-			SimpleLock second = lock(new RosterLockProvider(billing), LONG, Duration.ZERO).orElseThrow();
+			var second = CompletableFuture
+				.supplyAsync(() -> lock(new RosterLockProvider(billing), LONG, Duration.ZERO));
+			await().until(() -> replica.queue("billing:" + this.name).json().path("holders").size() == 1);
 			assertThat(lock(new RosterLockProvider(orders), LONG, Duration.ZERO)).isEmpty();
+			assertThat(lock(new RosterLockProvider(billing), LONG, Duration.ZERO)).isEmpty();
+			assertThat(second).isNotDone();
 			first.unlock();
-			second.unlock();
+			second.join().orElseThrow().unlock();
+		}
+	}
+
+	@Test
+	void theWaitForAnotherApplicationHasALimit() {
+		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
+				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
+			SimpleLock first = lock(new RosterLockProvider(orders), LONG, Duration.ZERO).orElseThrow();
+			assertThat(lock(new RosterLockProvider(billing), Duration.ofSeconds(2), Duration.ZERO)).isEmpty();
+			first.unlock();
 		}
 	}
 
@@ -111,11 +127,24 @@ class ShedLockTests {
 				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
 			for (int i = 0; i < 20; i++) {
 				var first = CompletableFuture
-					.supplyAsync(() -> lock(new RosterLockProvider(orders), LONG, Duration.ZERO));
-				SimpleLock second = lock(new RosterLockProvider(billing), LONG, Duration.ZERO).orElseThrow();
-				first.join().orElseThrow().unlock();
-				second.unlock();
+					.runAsync(() -> lock(new RosterLockProvider(orders), LONG, Duration.ZERO).orElseThrow().unlock());
+				lock(new RosterLockProvider(billing), LONG, Duration.ZERO).orElseThrow().unlock();
+				first.join();
 			}
+		}
+	}
+
+	@Test
+	void aTaskAndAReaderExcludeEachOther() throws InterruptedException {
+		AcquireOptions reading = this.client.defaults().withMode(Mode.SHARED).withMaxWait(Duration.ZERO);
+		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"))) {
+			RosterLockProvider provider = new RosterLockProvider(orders);
+			try (HeldLock unused = this.client.acquire(this.name, reading)) {
+				assertThat(lock(provider, LONG, Duration.ZERO)).isEmpty();
+			}
+			SimpleLock lock = lock(provider, LONG, Duration.ZERO).orElseThrow();
+			assertThat(this.client.tryAcquire(this.name, reading)).isEmpty();
+			lock.unlock();
 		}
 	}
 

@@ -47,6 +47,11 @@ final class ManualScheduler extends ThreadPoolTaskScheduler {
 		return add(task, task);
 	}
 
+	@Override
+	public ScheduledFuture<?> scheduleWithFixedDelay(Runnable task, Instant start, Duration delay) {
+		return add(task, task);
+	}
+
 	private ScheduledFuture<?> add(Runnable task, Runnable next) {
 		this.received.add(task);
 		this.tasks.add(task.toString().replaceAll(".*\\.", ""), next);

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -148,11 +149,52 @@ class WaitingTasksTests {
 		fire(shop, "cron");
 		fire(shop, "rate");
 		fire(billing, "slow");
-		await().ignoreExceptions().until(() -> queue(this.ownLock).size() == 3);
-		awaitWaiter(this.lock);
+		await().ignoreExceptions().until(() -> queue(this.lock).size() == 4);
 		this.mayEnd.complete(true);
 		await().untilAsserted(() -> assertThat(this.runs).filteredOn((run) -> !run.matches("nested|current.*"))
 			.containsExactlyInAnyOrder("slow", "slow", "cron", "rate"));
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "impatient", "brief", "failing", "delayed" })
+	void everyTaskWaitsForTheSameTaskOfAnotherApplication(String task) {
+		var billing = start("billing");
+		beginLongRun(start("shop"), task);
+		fire(billing, task);
+		awaitWaiter(this.lock);
+		this.mayEnd.complete(true);
+		awaitRuns(task, task);
+	}
+
+	@Test
+	void aFixedDelayDoesNotWaitForItsOwnApplication() throws Exception {
+		var second = start("shop");
+		beginLongRun(start("shop"), "delayed");
+		fire(second, "delayed");
+		this.mayEnd.complete(true);
+		this.locks.acquire(this.lock).close();
+		assertThat(this.runs).containsExactly("delayed");
+	}
+
+	@Test
+	void theHolderOfTheWrittenNameCanTakeTheOtherAtAnyTime() throws InterruptedException {
+		var instance = start("shop");
+		try (HeldLock request = this.locks.acquire(this.lock)) {
+			fire(instance, "cron");
+			await().pollInterval(Duration.ofMillis(10)).until(() -> {
+				this.locks.tryAcquire(this.ownLock).orElseThrow().close();
+				return queue(request.lock()).size() == 2;
+			});
+		}
+		awaitRuns("cron");
+	}
+
+	@Test
+	void aTaskThatKeepsItsCurrentLockSkipsItsNextOccurrence() {
+		var instance = start("shop");
+		fire(instance, "keeping");
+		fire(instance, "keeping");
+		awaitSkip(instance, Reason.BUSY);
 	}
 
 	@Test
@@ -250,8 +292,12 @@ class WaitingTasksTests {
 	}
 
 	private void beginLongRun(ApplicationContext instance) {
-		new Thread(() -> fire(instance, "slow")).start();
-		awaitRuns("slow");
+		beginLongRun(instance, "slow");
+	}
+
+	private void beginLongRun(ApplicationContext instance, String task) {
+		new Thread(() -> fire(instance, task)).start();
+		awaitRuns(task);
 	}
 
 	private void awaitRuns(String... expected) {
@@ -365,6 +411,36 @@ class WaitingTasksTests {
 		@Scheduled(cron = EACH_MINUTE)
 		@WithLock(value = "${job}", ifBusy = WithLock.IfBusy.FAIL)
 		void failing() {
+			runLong("failing");
+		}
+
+		@Scheduled(cron = EACH_MINUTE)
+		@WithLock(value = "${job}", maxWait = "0s")
+		void impatient() {
+			runLong("impatient");
+		}
+
+		@Scheduled(cron = EACH_MINUTE)
+		@WithLock(value = "${job}", maxWait = "50ms")
+		void brief() {
+			runLong("brief");
+		}
+
+		@Scheduled(fixedDelay = 60_000)
+		@WithLock("${job}")
+		void delayed() {
+			runLong("delayed");
+		}
+
+		@Scheduled(cron = EACH_MINUTE)
+		@WithLock("${job}")
+		void keeping() {
+			CurrentLock.get().keepAtLeast(CurrentLock.get().ttl());
+		}
+
+		private void runLong(String task) {
+			this.runs.add(task);
+			this.mayEnd.join();
 		}
 
 		@Scheduled(cron = EACH_MINUTE)

@@ -8,19 +8,27 @@ import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
+import org.springframework.scheduling.annotation.EnableScheduling;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The task belongs to the application, so the application needs a name. */
 class ApplicationNameTests {
 
-	private final ApplicationContextRunner withoutName = new ApplicationContextRunner()
+	private final ApplicationContextRunner withoutScheduling = new ApplicationContextRunner()
 		.withUserConfiguration(Application.class, Invoices.class);
+
+	private final ApplicationContextRunner withoutName = this.withoutScheduling.withUserConfiguration(Scheduling.class);
 
 	@Test
 	void theStartFailsWithoutIt() {
 		this.withoutName.run((context) -> assertThat(context).getFailure()
 			.hasMessageContainingAll("Invoices.send", "Set spring.application.name"));
+	}
+
+	@Test
+	void anApplicationWithoutSchedulingNeedsNone() {
+		this.withoutScheduling.run((context) -> assertThat(context).hasNotFailed());
 	}
 
 	@Test
@@ -33,6 +41,11 @@ class ApplicationNameTests {
 	void anotherLockStoreNeedsNone() {
 		this.withoutName.withBean(LockProvider.class, () -> (configuration) -> Optional.empty())
 			.run((context) -> assertThat(context).hasNotFailed());
+	}
+
+	@EnableScheduling
+	static class Scheduling {
+
 	}
 
 	@EnableAutoConfiguration

@@ -28,6 +28,7 @@ import org.springframework.jdbc.datasource.LazyConnectionDataSourceProxy;
 import org.springframework.jdbc.datasource.lookup.AbstractRoutingDataSource;
 import org.springframework.jdbc.support.JdbcTransactionManager;
 import org.springframework.orm.jpa.JpaTransactionManager;
+import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.test.context.support.TestPropertySourceUtils;
 import org.springframework.transaction.PlatformTransactionManager;
 import org.springframework.transaction.annotation.Transactional;
@@ -56,7 +57,7 @@ class TenantRoutingTests {
 	static void start() {
 		StandardEnvironment environment = new StandardEnvironment();
 		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "roster.test.embedded=true",
-				"spring.main.banner-mode=off");
+				"spring.main.banner-mode=off", "spring.application.name=shop");
 		application = new SpringApplicationBuilder(Tenants.class).environment(environment).run();
 		payments = application.getBean(Payments.class);
 	}
@@ -91,6 +92,16 @@ class TenantRoutingTests {
 		assertThatExceptionOfType(StaleTokenException.class)
 			.isThrownBy(() -> asAcme(() -> payments.declared(() -> pay(2))));
 		assertThat(paid(ACME)).containsExactly(1);
+	}
+
+	@Test
+	void aFencedTaskChecksTheTokensOfBothItsLocks() {
+		asAcme(payments::task);
+		JdbcTemplate acme = new JdbcTemplate(ACME);
+		assertThat(acme.queryForList("select resource from roster_fencing_token", String.class)).contains("task",
+				"shop:task");
+		acme.update("update roster_fencing_token set last_token = ? where resource = 'task'", Long.MAX_VALUE);
+		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> asAcme(payments::task));
 	}
 
 	@Test
@@ -179,6 +190,12 @@ class TenantRoutingTests {
 	}
 
 	static class Payments {
+
+		@Scheduled(cron = Scheduled.CRON_DISABLED)
+		@WithLock(value = "task", fenced = true, callerChoosesDatabase = true)
+		@Transactional
+		public void task() {
+		}
 
 		@WithLock("payments")
 		@Transactional

@@ -25,7 +25,7 @@ final class Acquisition {
 
 	private volatile LeaseCalls requests;
 
-	private final Consumer<List<String>> holdersListener;
+	private final Consumer<LockHolders> holdersListener;
 
 	/**
 	 * The ticker value at which the maximum wait ends.
@@ -53,10 +53,10 @@ final class Acquisition {
 	 * Creates an acquisition whose maximum wait starts now. Failed requests are retried
 	 * for the maximum wait or the client's patience, whichever is longer. Nothing is sent
 	 * until {@link #start()} is called.
-	 * @param holdersListener gets the owners that hold the lock, if a request without a
-	 * wait is refused. Must not block
+	 * @param holdersListener gets the holders of the lock, if a request without a wait is
+	 * refused. Must not block
 	 */
-	Acquisition(LockClient client, LeaseCalls requests, Consumer<List<String>> holdersListener) {
+	Acquisition(LockClient client, LeaseCalls requests, Consumer<LockHolders> holdersListener) {
 		this.holdersListener = holdersListener;
 		this.client = client;
 		this.requests = requests;
@@ -189,7 +189,9 @@ final class Acquisition {
 		if (!isHeldByOther) {
 			throw response.toException();
 		}
-		this.holdersListener.accept(response.holders().stream().map((holder) -> holder.field("owner").text()).toList());
+		List<String> owners = response.holders().stream().map((holder) -> holder.field("owner").text()).toList();
+		String application = response.text("application");
+		this.holdersListener.accept(new LockHolders(owners, application.isEmpty() ? null : application));
 		this.result.complete(Optional.empty());
 	}
 

@@ -271,6 +271,12 @@ public final class LockClient implements AutoCloseable {
 		return awaitAcquisition(startAcquisition(singleLockCalls(lock, options)));
 	}
 
+	/** Acquires a lock, and passes the holders that a refusal lists to the listener. */
+	Optional<HeldLock> tryAcquire(String lock, AcquireOptions options, Consumer<LockHolders> holdersListener)
+			throws InterruptedException {
+		return awaitAcquisition(startAcquisition(singleLockCalls(lock, options), holdersListener));
+	}
+
 	private LeaseCalls singleLockCalls(String lock, AcquireOptions options) {
 		return new LeaseCalls(this, List.of(lock), false, options);
 	}
@@ -312,11 +318,11 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
-	 * Acquires one lock or several without blocking, and passes the owners that a refusal
-	 * lists to the listener.
+	 * Acquires one lock or several without blocking, and passes the holders that a
+	 * refusal lists to the listener.
 	 */
 	CompletableFuture<Optional<HeldLock>> tryAcquireAsync(List<String> locks, AcquireOptions options,
-			Consumer<List<String>> holdersListener) {
+			Consumer<LockHolders> holdersListener) {
 		LeaseCalls requests = (locks.size() == 1) ? singleLockCalls(locks.get(0), options)
 				: new LeaseCalls(this, locks, true, options);
 		return completeOnWorker(startAcquisition(requests, holdersListener));
@@ -365,7 +371,7 @@ public final class LockClient implements AutoCloseable {
 
 	/** Tracks the acquisition, so that {@link #close()} can abort it. */
 	private CompletableFuture<Optional<HeldLock>> startAcquisition(LeaseCalls requests,
-			Consumer<List<String>> holdersListener) {
+			Consumer<LockHolders> holdersListener) {
 		Acquisition acquisition = new Acquisition(this, requests, holdersListener);
 		this.acquisitions.add(acquisition);
 		if (this.closed.get()) {

@@ -1,12 +1,15 @@
 package io.roster.locks.client;
 
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
+import java.util.concurrent.Executor;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BiPredicate;
 
+import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,18 +18,18 @@ import org.jspecify.annotations.Nullable;
  * not do, because only the first may outlast the run. Intended for internal use by
  * Roster.
  * <p>
- * Other code may take the same locks in any order. To cause no deadlock, and to keep
- * nobody from a lock that it does not use yet, a task holds no lease during a long wait.
- * It waits for the busy lease, and then tries the other. If that is busy now, it releases
- * the first, and waits for the other.
+ * Other code may take the same locks in any order, so a task never waits for one lease
+ * while it holds the other. It waits in the queue of the busy lease, and then tries the
+ * other. If that is busy now, it releases the first, and waits for the other. It begins
+ * with the written names, so that their holder finds the application's locks free.
  */
 public final class TaskAcquisition {
 
 	/**
-	 * The wait for the written names while the task holds its own locks. The reverse
-	 * order has no wait, so that two tasks cannot give way to each other forever.
+	 * The limit of the random pause after a task has given up one lease. Without it, two
+	 * tasks could give way to each other forever.
 	 */
-	private static final Duration BRIEF_WAIT = Duration.ofMillis(500);
+	private static final Duration MAX_PAUSE = Duration.ofMillis(20);
 
 	private final LockClient client;
 
@@ -34,7 +37,7 @@ public final class TaskAcquisition {
 
 	private final Lease written;
 
-	private final Predicate<String> isWorthWaiting;
+	private final BiPredicate<Lease, LockHolders> isWorthWaiting;
 
 	/** The ticker value at which the maximum wait ends. */
 	private final long waitUntil;
@@ -43,9 +46,14 @@ public final class TaskAcquisition {
 
 	private volatile CompletableFuture<?> currentRequest = CompletableFuture.completedFuture(null);
 
+	private final AtomicInteger questions = new AtomicInteger();
+
+	private volatile boolean areHoldersKnown;
+
 	private volatile boolean givesUp;
 
-	private TaskAcquisition(LockClient client, Lease own, Lease written, Predicate<String> isWorthWaiting) {
+	private TaskAcquisition(LockClient client, Lease own, Lease written,
+			BiPredicate<Lease, LockHolders> isWorthWaiting) {
 		this.client = client;
 		this.own = own;
 		this.written = written;
@@ -58,23 +66,22 @@ public final class TaskAcquisition {
 	 * @param client the lock client to use
 	 * @param own the application's locks. Their maximum wait applies to both leases
 	 * @param written the locks with the written names. One of the two may have no names
-	 * @param isWorthWaiting returns whether to wait for an owner that holds one of the
-	 * application's locks, or {@code null} to wait for any
+	 * @param firstWait the wait of the first request: the maximum wait, or zero to learn
+	 * who holds the locks before waiting for them
+	 * @param isWorthWaiting returns whether to wait for the holders of a lease's locks.
+	 * Called for each refusal of a request without a wait. Must not block
 	 * @return a future that completes with the leases, or with empty if a lock is busy.
 	 * Cancelling or failing it leaves the queue
 	 */
 	public static CompletableFuture<Optional<List<HeldLock>>> start(LockClient client, Lease own, Lease written,
-			@Nullable Predicate<String> isWorthWaiting) {
-		TaskAcquisition acquisition = new TaskAcquisition(client, own, written,
-				(isWorthWaiting != null) ? isWorthWaiting : (owner) -> true);
-		// Only a request without a wait is answered with the holders.
-		Duration wait = (isWorthWaiting != null) ? Duration.ZERO : own.options().maxWait();
+			Duration firstWait, BiPredicate<Lease, LockHolders> isWorthWaiting) {
+		TaskAcquisition acquisition = new TaskAcquisition(client, own, written, isWorthWaiting);
 		var unused = acquisition.result.whenComplete((leases, failure) -> {
 			if (failure != null) {
 				acquisition.currentRequest.cancel(true);
 			}
 		});
-		acquisition.request(own.locks().isEmpty() ? written : own, wait, null);
+		acquisition.request(written.locks().isEmpty() ? own : written, firstWait, null);
 		return acquisition.result;
 	}
 
@@ -91,17 +98,33 @@ public final class TaskAcquisition {
 			else if (granted.isPresent()) {
 				onGranted(lease, granted.get(), held);
 			}
+			else if (held != null) {
+				var unusedRelease = release(held).thenRunAsync(() -> onBusy(lease), afterRandomPause());
+			}
+			else if (wait.isZero()) {
+				onBusy(lease);
+			}
+			else if (lease.equals(this.written)) {
+				// The end of a wait does not say who holds the locks now.
+				this.givesUp = true;
+				request(lease, Duration.ZERO, null);
+			}
 			else {
-				boolean hasWaited = held == null && !wait.isZero();
-				var unusedRelease = release(held).thenRun(() -> onBusy(lease, hasWaited));
+				this.result.complete(Optional.empty());
 			}
 		});
+	}
+
+	private Executor afterRandomPause() {
+		Duration pause = Duration.ofNanos(ThreadLocalRandom.current().nextLong(MAX_PAUSE.toNanos()));
+		return Timeouts.delayed(pause, this.client.workers());
 	}
 
 	private CompletableFuture<Optional<HeldLock>> send(Lease lease, Duration wait) {
 		try {
 			return this.client.tryAcquireAsync(lease.locks(), lease.options().withMaxWait(wait), (holders) -> {
-				if (lease.equals(this.own) && !holders.stream().allMatch(this.isWorthWaiting)) {
+				this.areHoldersKnown = holders.areKnown();
+				if (!this.isWorthWaiting.test(lease, holders)) {
 					this.givesUp = true;
 				}
 			});
@@ -112,16 +135,12 @@ public final class TaskAcquisition {
 	}
 
 	private void onGranted(Lease lease, HeldLock granted, @Nullable HeldLock held) {
-		boolean isOwn = lease.equals(this.own);
-		Lease other = isOwn ? this.written : this.own;
+		Lease other = lease.equals(this.own) ? this.written : this.own;
 		if (held != null) {
 			complete(List.of(held, granted));
 		}
 		else if (other.locks().isEmpty()) {
 			complete(List.of(granted));
-		}
-		else if (isOwn) {
-			request(other, Collections.min(List.of(BRIEF_WAIT, remainingWait())), granted);
 		}
 		else {
 			request(other, Duration.ZERO, granted);
@@ -134,9 +153,13 @@ public final class TaskAcquisition {
 		}
 	}
 
-	private void onBusy(Lease lease, boolean hasWaited) {
+	private void onBusy(Lease lease) {
 		Duration wait = remainingWait();
-		if (hasWaited || this.givesUp || wait.isZero()) {
+		if (lease.equals(this.written) && !this.areHoldersKnown
+				&& this.questions.incrementAndGet() < LockHolders.MAX_QUESTIONS) {
+			request(lease, Duration.ZERO, null);
+		}
+		else if (this.givesUp || wait.isZero()) {
 			this.result.complete(Optional.empty());
 		}
 		else {

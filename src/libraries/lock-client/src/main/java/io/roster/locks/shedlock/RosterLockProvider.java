@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 
-import io.roster.locks.Mode;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.TaskTurn;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -24,9 +24,8 @@ import net.javacrumbs.shedlock.support.LockException;
  * held until then, even if the process has stopped.
  * <li>If the client's {@linkplain LockClient#taskScope() scope} gives its application its
  * own tasks, that lock is {@code <application>:<name>}. During the run, the task also
- * holds the name itself, in the mode {@code SHARED}. This excludes other code that takes
- * the name exclusively, but not the task of another application, which ShedLock would
- * skip.
+ * holds the name itself. While a task of another application holds that name, the task
+ * waits, for a third of {@code lockAtMostFor} at most.
  * <li>The clocks of different machines are never compared.
  * <li>{@code extend} can increase the TTL. If the new {@code lockAtMostFor} is shorter,
  * the TTL is unchanged.
@@ -34,6 +33,13 @@ import net.javacrumbs.shedlock.support.LockException;
  * The locks are not reentrant. This class is thread-safe.
  */
 public final class RosterLockProvider implements ExtensibleLockProvider {
+
+	/**
+	 * The wait must end well before half of {@code lockAtMostFor}. ShedLock's
+	 * {@code KeepAliveLockProvider} first renews a lock that long after the grant, and
+	 * stops if {@code lockAtMostFor} has passed since the request.
+	 */
+	private static final int WAIT_DIVISOR = 3;
 
 	private final LockClient client;
 
@@ -51,8 +57,8 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 	}
 
 	/**
-	 * Acquires the lock of a task if it is currently free. Blocks until a replica
-	 * responds, and retries for the
+	 * Acquires the lock of a task if it is currently free, or after the task of another
+	 * application. Blocks until a replica responds, and retries for the
 	 * {@linkplain io.roster.locks.client.LockClientBuilder#patience patience} of the
 	 * client.
 	 * @param configuration the name of the lock, {@code lockAtMostFor} and
@@ -70,11 +76,9 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 		if (this.client.isStandingBy()) {
 			return Optional.empty();
 		}
-		String name = configuration.getName();
-		this.client.taskScope().requireApplication(name);
+		this.client.taskScope().requireApplication(configuration.getName());
 		try {
-			return acquire(name, this.options.withTtl(configuration.getLockAtMostFor()))
-				.map((leases) -> new TaskLock(leases, configuration));
+			return acquire(configuration).map((leases) -> new TaskLock(leases, configuration));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -82,19 +86,32 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 		}
 	}
 
-	private Optional<List<HeldLock>> acquire(String name, AcquireOptions options) throws InterruptedException {
+	private Optional<List<HeldLock>> acquire(LockConfiguration configuration) throws InterruptedException {
+		AcquireOptions options = this.options.withTtl(configuration.getLockAtMostFor());
+		String name = configuration.getName();
 		String ownName = this.client.taskScope().lockName(name);
 		Optional<HeldLock> own = this.client.tryAcquire(ownName, options);
+		own.ifPresent((lease) -> lease.keepAtLeast(configuration.getLockAtLeastFor()));
 		if (own.isEmpty() || ownName.equals(name)) {
 			return own.map(List::of);
 		}
+		// ShedLock has no claims. The application's lock stays held during the wait, or
+		// all its instances would wait, and then run one after another.
 		Optional<HeldLock> written = Optional.empty();
+		boolean runs = false;
 		try {
-			written = this.client.tryAcquire(name, options.withMode(Mode.SHARED));
+			written = TaskTurn.await(this.client, name, options, options.ttl().dividedBy(WAIT_DIVISOR));
+			if (written.isPresent()) {
+				// The wait must not shorten the time of the run.
+				own.get().renew();
+				runs = true;
+			}
 			return written.map((lease) -> List.of(own.get(), lease));
 		}
 		finally {
-			if (written.isEmpty()) {
+			if (!runs) {
+				written.ifPresent((lease) -> lease.closeAsync().join());
+				own.get().keepAtLeast(Duration.ZERO);
 				own.get().closeAsync().join();
 			}
 		}

@@ -19,14 +19,10 @@ final class TaskLock extends AbstractSimpleLock {
 
 	private final List<HeldLock> leases;
 
-	/**
-	 * Wraps the leases, and arranges for the first to be kept for at least
-	 * {@code lockAtLeastFor} from now.
-	 */
+	/** Wraps the leases, of which the first is kept for {@code lockAtLeastFor}. */
 	TaskLock(List<HeldLock> leases, LockConfiguration configuration) {
 		super(configuration);
 		this.leases = leases;
-		leases.get(0).keepAtLeast(configuration.getLockAtLeastFor());
 	}
 
 	/**
@@ -64,6 +60,7 @@ final class TaskLock extends AbstractSimpleLock {
 			for (HeldLock lease : this.leases) {
 				lease.extend(configuration.getLockAtMostFor());
 			}
+			this.leases.get(0).keepAtLeast(configuration.getLockAtLeastFor());
 			return Optional.of(new TaskLock(this.leases, configuration));
 		}
 		catch (LeaseLostException ex) {

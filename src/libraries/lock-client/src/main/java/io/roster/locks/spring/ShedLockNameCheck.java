@@ -13,11 +13,13 @@ import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
+import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 
 /**
- * Fails the start if an application without a name has a {@code @SchedulerLock} method
- * whose lock Roster stores. A task that this check cannot find fails at each run.
+ * Fails the start if an application without a name enables scheduling, and has a
+ * {@code @SchedulerLock} method whose lock Roster stores. A task that this check cannot
+ * find fails at each run.
  *
  * @param beans the application's beans
  */
@@ -27,6 +29,9 @@ record ShedLockNameCheck(ConfigurableListableBeanFactory beans) implements Smart
 
 	@Override
 	public void afterSingletonsInstantiated() {
+		if (!this.beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
+			return;
+		}
 		LockClient client = this.beans.getBeanProvider(LockClient.class).getIfUnique();
 		if (client == null || !TaskScope.unnamed().equals(client.taskScope()) || !isStoredInRoster()) {
 			return;

@@ -66,7 +66,8 @@ public @interface WithLock {
 	 * The maximum time to wait for the lock, such as {@code 500ms}. Defaults to
 	 * {@code roster.locks.client.wait}. A claimed occurrence of a {@code @Scheduled}
 	 * method waits until the next one is due, without a thread, unless {@link #ifBusy()}
-	 * is {@code FAIL}. Other calls of such a method do not wait by default.
+	 * is {@code FAIL}. Other calls of such a method do not wait by default. Every
+	 * occurrence waits for the same task of another application.
 	 * @return a duration or a property placeholder
 	 */
 	String maxWait() default "";

@@ -246,7 +246,8 @@ public final class LockedCall {
 			reportSkip(Reason.STOPPED, "the wait for its lock was cancelled");
 			return;
 		}
-		if (this.occurrence != null && this.isFirstTaskAttempt && this.occurrence.waitForLocks(options)) {
+		if (this.occurrence != null && this.taskLocks != null && this.isFirstTaskAttempt
+				&& this.occurrence.waitForLocks(options, this.taskLocks.isBehindOtherApplication())) {
 			return;
 		}
 		String message = "lock %s of %s was not free within %s".formatted(String.join(", ", this.names), this.method,

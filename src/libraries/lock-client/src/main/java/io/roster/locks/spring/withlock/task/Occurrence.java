@@ -229,14 +229,20 @@ public final class Occurrence {
 
 	/**
 	 * Starts to wait for locks that were busy, without a thread, until the next
-	 * occurrence is due. The occurrence is then resumed, or reported as skipped.
+	 * occurrence is due, or for 24 h if that is unknown. The occurrence is then resumed,
+	 * or reported as skipped.
+	 * @param isBehindOtherApplication whether the same task of another application holds
+	 * the locks. Every occurrence waits for that, because that run does not do this
+	 * application's work
 	 * @return {@code false} if this occurrence does not wait
 	 */
-	public boolean waitForLocks(AcquireOptions options) {
-		if (!this.isClaimed || !target().method().waitsUntilNextOccurrence() || !this.task.isLatest(this)) {
+	public boolean waitForLocks(AcquireOptions options, boolean isBehindOtherApplication) {
+		boolean waitsForAnyHolder = this.isClaimed && target().method().waitsUntilNextOccurrence();
+		if (!(waitsForAnyHolder || isBehindOtherApplication) || !this.task.isLatest(this)) {
 			return false;
 		}
-		Duration maxWait = Duration.between(this.task.now(), Objects.requireNonNull(this.due).waitUntil());
+		Duration maxWait = (this.due != null) ? Duration.between(this.task.now(), this.due.waitUntil())
+				: TaskClaims.RETENTION;
 		if (maxWait.isNegative()) {
 			return false;
 		}

@@ -1,20 +1,20 @@
 package io.roster.locks.spring.withlock.task;
 
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockHolders;
 import io.roster.locks.client.TaskAcquisition;
 import io.roster.locks.client.TaskAcquisition.Lease;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The locks of one call of a scheduled method. The written names exclude all other code.
@@ -31,6 +31,8 @@ public final class TaskLocks {
 	private final List<String> writtenNames;
 
 	private final List<String> ownNames;
+
+	private volatile boolean isBehindOtherApplication;
 
 	TaskLocks(LockClient client, String task, List<String> writtenNames) {
 		this.client = client;
@@ -66,29 +68,46 @@ public final class TaskLocks {
 	 * @return a future that completes with the leases, or with empty if a lock is busy
 	 */
 	public CompletableFuture<Optional<List<HeldLock>>> acquire(List<String> names, AcquireOptions options) {
-		return start(names, options, null);
+		return start(names, options, true);
+	}
+
+	/**
+	 * Returns whether the last refusal was due to the same task of another application.
+	 */
+	public boolean isBehindOtherApplication() {
+		return this.isBehindOtherApplication;
 	}
 
 	/**
 	 * Starts to acquire all locks for an occurrence that has found one of them busy. Does
-	 * not wait for a run of the same task, or for its {@code keepAtLeast}. The wait is
-	 * intended, so it does not count for the alert on long waits.
+	 * not wait for this application's run of the same task, or for its
+	 * {@code keepAtLeast}. The wait is intended, so it does not count for the alert on
+	 * long waits.
 	 */
 	CompletableFuture<Optional<List<HeldLock>>> awaitOtherHolders(AcquireOptions options) {
 		Map<String, String> metadata = new HashMap<>(options.metadata());
 		metadata.put(AcquireRequest.STANDBY, "true");
-		return start(names(), options.withMetadata(metadata), (owner) -> !owner.contains("/" + this.task + "#"));
+		return start(names(), options.withMetadata(metadata), false);
 	}
 
 	private CompletableFuture<Optional<List<HeldLock>>> start(List<String> names, AcquireOptions options,
-			@Nullable Predicate<String> isWorthWaiting) {
+			boolean waitsForOwnRun) {
 		List<String> own = names.stream().filter(this.ownNames::contains).toList();
 		List<String> written = names.stream().filter((name) -> !own.contains(name)).toList();
 		// The TTL of the options covers keepAtLeast. After a crash, it would block
 		// requests.
 		AcquireOptions writtenOptions = options.withTtl(this.client.defaults().ttl());
+		Duration firstWait = waitsForOwnRun ? options.maxWait() : Duration.ZERO;
 		return TaskAcquisition.start(this.client, new Lease(own, options), new Lease(written, writtenOptions),
-				isWorthWaiting);
+				firstWait, (lease, holders) -> {
+					boolean isOwnApplication = lease.locks().equals(own) || holders.isSameApplication(options);
+					this.isBehindOtherApplication = isSameTask(holders) && !isOwnApplication;
+					return waitsForOwnRun || !(isSameTask(holders) && isOwnApplication);
+				});
+	}
+
+	private boolean isSameTask(LockHolders holders) {
+		return holders.owners().stream().anyMatch((owner) -> owner.contains("/" + this.task + "#"));
 	}
 
 }
