@@ -215,6 +215,7 @@ test('a lock service that is gone is red, another failure is yellow, and none is
 test('waits of more than a minute are reported by holder, the longest first', () => {
   sendLocks(
     queue('short', 'carl', 59 * SECOND),
+    { ...queue('leader', 'dora', HOUR), onlyStandbys: true },
     queue('orders%2F7', 'anna', 61 * SECOND),
     queue('stock', 'ben', 3 * MINUTE),
     queue('prices', 'ben', 9 * MINUTE),

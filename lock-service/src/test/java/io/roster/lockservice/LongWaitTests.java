@@ -66,14 +66,20 @@ class LongWaitTests {
 			election.start();
 			await().until(() -> replica.queue("dispatch").text().contains("standby"));
 			assertThat(longestWait()).isZero();
+			assertThat(summary("dispatch")).contains("\"onlyStandbys\":true", "waitingMs");
 
 			UUID waiter = UUID.randomUUID();
 			replica.acquire("dispatch", waiter, "1m", "10ms");
 			await().until(() -> longestWait() > 0.2);
+			assertThat(summary("dispatch")).contains("waitingMs").doesNotContain("onlyStandbys");
 
 			replica.release("dispatch", waiter);
 			await().until(() -> longestWait() == 0);
 		}
+	}
+
+	private static String summary(String lock) {
+		return replica.get("/api/v1/locks?search=" + lock).text();
 	}
 
 	private static double longestWait() {

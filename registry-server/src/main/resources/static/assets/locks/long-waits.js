@@ -7,6 +7,9 @@ const LONG_WAIT_MS = 60_000;
 /** Returns how long the first waiter of a lock has waited, in milliseconds. */
 export const waited = ({ waitingSince }) => (waitingSince ? Date.now() - waitingSince : 0);
 
+/** Returns whether a lock has kept a waiter for too long. Standbys wait on purpose. */
+const isLongWait = (queue) => !queue.onlyStandbys && waited(queue) > LONG_WAIT_MS;
+
 /**
  * Returns the locks whose holders keep others waiting, longest wait first. Omits the locks of a
  * deadlock, which is reported separately.
@@ -15,7 +18,7 @@ export function locksWithLongWaits() {
   const deadlocked = new Set(liveData.deadlocks.flatMap(({ locks }) => locks));
   const stillBlocked = new Set(locksBlockedAfterDeadlock().map(({ lock }) => lock));
   return (liveData.locks?.locks ?? [])
-    .filter((queue) => waited(queue) > LONG_WAIT_MS || stillBlocked.has(queue.name))
+    .filter((queue) => isLongWait(queue) || stillBlocked.has(queue.name))
     .filter((queue) => !deadlocked.has(queue.name))
     .sort((a, b) => waited(b) - waited(a));
 }

@@ -79,6 +79,7 @@ function marksByMinute(kind, { from, to }) {
 function lastingProblems(kind) {
   if (kind === 'locks') {
     return (liveData.locks?.locks ?? [])
+      .filter((entry) => !entry.onlyStandbys)
       .filter((entry) => entry.waitingSince && Date.now() - entry.waitingSince > LONG_WAIT_MS)
       .map((entry) => ({
         from: entry.waitingSince,

@@ -85,7 +85,9 @@ class LockController {
 	@Operation(summary = "List all locks with the number of holders and waiters",
 			description = "Ordered by name. holder is the owner of the first holder. If a lock stores the claims "
 					+ "of a scheduled task, task has the name and the last due time of the task. "
-					+ "application names the application with the last claim, if the claim says so. " + STALE)
+					+ "application names the application with the last claim, if the claim says so. "
+					+ "onlyStandbys is true if all waiters have the metadata roster.standby=true. "
+					+ "Otherwise, waitingMs leaves them out. " + STALE)
 	@ApiResponse(responseCode = "200", description = "The locks.",
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = LockList.class),
 					examples = @ExampleObject(LOCKS)))

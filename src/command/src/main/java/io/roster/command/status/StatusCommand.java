@@ -340,7 +340,8 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 				holders += lock.getInt("holders");
 				waiters += lock.getInt("waiters");
 			}
-			if (lock.getLong("waitingMs") >= LONG_WAIT.toMillis() && !deadlocked.contains(lock.getString("name"))) {
+			if (lock.getLong("waitingMs") >= LONG_WAIT.toMillis() && !lock.getBoolean("onlyStandbys")
+					&& !deadlocked.contains(lock.getString("name"))) {
 				waitedFor.computeIfAbsent(lock.getString("holder", "Somebody"), (holder) -> new ArrayList<>())
 					.add(lock);
 			}

@@ -149,6 +149,12 @@ class StatusCommandTests {
 				"Locks      1 held, 3 waiting", "All is well.");
 	}
 
+	@Test
+	void standbysMayWaitForLong() {
+		this.server.answer("GET /lock-service/locks", "{'locks':[{'name':'a','waitingMs':60000,'onlyStandbys':true}]}");
+		assertThat(this.server.run("status").out()).contains("All is well.");
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`',
 			textBlock = """

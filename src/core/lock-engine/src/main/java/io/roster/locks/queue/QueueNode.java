@@ -67,7 +67,11 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 	 * @return whether the node is known to be a lease, and is no standby
 	 */
 	public boolean isWaitMeasured() {
-		return this.data != null && !Boolean.parseBoolean(this.data.metadata().get(AcquireRequest.STANDBY));
+		return this.data != null && !isStandby();
+	}
+
+	boolean isStandby() {
+		return this.data != null && Boolean.parseBoolean(this.data.metadata().get(AcquireRequest.STANDBY));
 	}
 
 	/**

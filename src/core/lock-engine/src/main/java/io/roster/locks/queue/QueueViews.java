@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
@@ -139,13 +140,15 @@ public final class QueueViews {
 			heldMs = ageMillis(holder, true);
 		}
 		Long waitingMs = null;
+		Boolean onlyStandbys = null;
 		if (queue.waiters() > 0) {
-			QueueNode waiter = first.get(first.size() - 1);
-			waitingMs = ageMillis(waiter, false);
+			Optional<QueueNode> blocked = queue.waiterNodes().stream().filter((node) -> !node.isStandby()).findFirst();
+			waitingMs = ageMillis(blocked.orElse(first.get(first.size() - 1)), false);
+			onlyStandbys = blocked.isEmpty() ? true : null;
 		}
 		ClaimedTask task = queue.task();
 		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(), holderName, heldMs,
-				waitingMs, match, task, (task != null) ? queue.application() : null);
+				waitingMs, onlyStandbys, match, task, (task != null) ? queue.application() : null);
 	}
 
 	private long ageMillis(QueueNode node, boolean holds) {
@@ -154,6 +157,20 @@ public final class QueueViews {
 			return ApiDurations.toNonNegativeMillis(this.now - since);
 		}
 		return ApiDurations.toNonNegativeMillis(this.now - node.firstSeenAt());
+	}
+
+	/**
+	 * Returns the unread leases that wait behind a standby which is the first waiter.
+	 * Only their data reveals whether they are standbys too.
+	 */
+	public List<QueueNode> unreadWaitersBehindStandbys() {
+		return this.queues.locks()
+			.values()
+			.stream()
+			.filter((queue) -> queue.waiters() > 1 && queue.waiterNodes().iterator().next().isStandby())
+			.flatMap((queue) -> queue.waiterNodes().stream())
+			.filter((node) -> node.type() == QueueNode.Type.UNREAD && node.lease() != null)
+			.toList();
 	}
 
 	/**

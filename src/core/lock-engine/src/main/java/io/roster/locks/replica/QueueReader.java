@@ -109,8 +109,9 @@ final class QueueReader implements NodeReader {
 	 * there is a filter.
 	 */
 	CompletableFuture<LockList> locks(@Nullable String owner, boolean matchLockName, int limit) {
-		return readAndBuildView((views) -> views.unreadLeaseNodes(owner != null), null,
-				(views) -> views.locks(owner, matchLockName, limit));
+		return readAndBuildView((views) -> views.unreadLeaseNodes(owner != null), null, Function.identity())
+			.thenCompose((unused) -> readAndBuildView(QueueViews::unreadWaitersBehindStandbys, "",
+					(views) -> views.locks(owner, matchLockName, limit)));
 	}
 
 	/**

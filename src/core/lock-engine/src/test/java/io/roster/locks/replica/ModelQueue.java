@@ -97,7 +97,7 @@ final class ModelQueue {
 	LockSummary summary() {
 		int holders = holders().size();
 		return new LockSummary(this.lock, kind(), holders, this.places.size() - holders, null, null, null, null, null,
-				null);
+				null, null);
 	}
 
 	LockView view(long revision, long now) {
