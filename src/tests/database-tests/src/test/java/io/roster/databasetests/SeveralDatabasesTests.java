@@ -522,7 +522,7 @@ class SeveralDatabasesTests {
 		}
 
 		@WithLock(NAME)
-		@Transactional(value = "orders", propagation = Propagation.REQUIRES_NEW)
+		@Transactional(value = "orders", propagation = Propagation.REQUIRES_NEW, timeoutString = "${orders.timeout:60}")
 		void inNewOrders(String invoice, Runnable work) {
 			work.run();
 		}

@@ -60,7 +60,10 @@ final class CurrentEntities {
 	/** Returns the name of the method whose lock is newer than an old entity. */
 	String methodNewerThan(Object entity) {
 		String method = this.leftUnsaved.get(entity);
-		return (method != null) ? method : this.calls.element().method;
+		if (method != null) {
+			return method;
+		}
+		return isLockHeld() ? this.calls.element().method : "an earlier call";
 	}
 
 	boolean contains(Object entityOrCollection) {

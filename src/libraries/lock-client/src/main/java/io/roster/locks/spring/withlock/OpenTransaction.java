@@ -164,8 +164,10 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 	 * not suspend the transaction of the other one.
 	 */
 	private static boolean leavesCallersTransaction(LockedMethod method) {
-		TransactionDefinition declared = new AnnotationTransactionAttributeSource(false)
-			.getTransactionAttribute(method.method(), null);
+		AnnotationTransactionAttributeSource source = new AnnotationTransactionAttributeSource(false);
+		// Without a resolver, Spring fails to parse a placeholder in timeoutString.
+		source.setEmbeddedValueResolver((value) -> "");
+		TransactionDefinition declared = source.getTransactionAttribute(method.method(), null);
 		if (declared == null) {
 			return false;
 		}
