@@ -210,20 +210,27 @@ class BackupTests extends AbstractServerTests {
 		String instances = "/api/v1/services/postgres/instances";
 		String body = "{\"address\":\"127.0.0.1\",\"port\":" + port() + ",\"check\":{\"tcp\":true}}";
 		String id = ApiClient.json(this.api.send("POST", instances, body)).get("id").asString();
+		// The first result changes the instance and its record, which a backup reads at
+		// different times.
+		awaitUp("postgres", id);
 		byte[] backup = backUp();
 		assertThat(this.api.send("DELETE", instances + "/" + id).statusCode()).isEqualTo(204);
 
 		assertThat(restore(backup, "?dryRun=true").at("/created/paths")).extracting(JsonNode::asString)
 			.containsExactly("/servers/" + id);
 		restore(backup, "");
-		await().atMost(Duration.ofSeconds(30))
-			.untilAsserted(
-					() -> assertThat(this.api.json("/api/v1/services/postgres").toString()).contains(id, "\"UP\""));
+		awaitUp("postgres", id);
 		assertThat(this.api.send("DELETE", instances + "/" + id).statusCode()).isEqualTo(204);
 
 		String again = ApiClient.json(this.api.send("POST", instances, body)).get("id").asString();
 		assertThat(restore(backup, "").at("/created/count").asInt()).isZero();
 		this.api.send("DELETE", instances + "/" + again);
+	}
+
+	private void awaitUp(String service, String id) {
+		await().atMost(Duration.ofSeconds(30))
+			.untilAsserted(
+					() -> assertThat(this.api.json("/api/v1/services/" + service).toString()).contains(id, "\"UP\""));
 	}
 
 	@Test
