@@ -6,6 +6,7 @@ import java.util.function.Function;
 
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LeaseLostException;
+import io.roster.locks.client.LockClient;
 import io.roster.locks.spring.CurrentLock;
 import io.roster.locks.spring.WithLock;
 import org.junit.jupiter.api.AfterAll;
@@ -98,6 +99,15 @@ class RetriedLossTests {
 		})).isEqualTo(2);
 	}
 
+	@Test
+	void aLossThatOnlyAnObserverOfTheClientHasSeenFailsTheCall() {
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> mails.withoutItsLock(() -> {
+			HeldLock observed = application.getBean(LockClient.class).heldLocks().get(0);
+			run(observed);
+			assertThat(observed.isHeld()).isFalse();
+		})).withMessageContaining("The work has run");
+	}
+
 	private int run(HeldLock lock) {
 		int run = this.runs.incrementAndGet();
 		if (run == 1) {
@@ -119,6 +129,11 @@ class RetriedLossTests {
 	}
 
 	static class Mails {
+
+		@WithLock("mails")
+		public void withoutItsLock(Runnable work) {
+			work.run();
+		}
 
 		@Retryable(delay = 1)
 		@WithLock("mails")

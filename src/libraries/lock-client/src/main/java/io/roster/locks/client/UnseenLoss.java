@@ -25,6 +25,18 @@ public final class UnseenLoss {
 	}
 
 	/**
+	 * Checks a lock like {@link #find}, for work that has no reference to it. Only an
+	 * observer of {@link LockClient#heldLocks()} can have seen such a loss.
+	 * @param lock the lock, which has not been released yet
+	 * @param work the work that has ended, for the message
+	 * @return the exception to throw, or {@code null} unless the lock is lost
+	 */
+	public static @Nullable LeaseLostException findAny(HeldLock lock, Object work) {
+		LostLock loss = lock.isValid() ? null : lock.loss();
+		return (loss != null) ? toException(loss, work + " ended") : null;
+	}
+
+	/**
 	 * Returns whether a lock is lost, and its holder has seen that.
 	 * @param lock the lock
 	 * @return whether the holder has seen a loss

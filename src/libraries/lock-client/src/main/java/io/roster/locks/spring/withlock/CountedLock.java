@@ -49,6 +49,9 @@ final class CountedLock {
 	 */
 	final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
+	/** Whether the code of a locked method has received the lock. */
+	volatile boolean isGivenOut;
+
 	private final Observation observation;
 
 	private final AtomicInteger referenceCount = new AtomicInteger(1);

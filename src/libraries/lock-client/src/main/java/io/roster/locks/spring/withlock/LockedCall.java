@@ -450,10 +450,16 @@ public final class LockedCall {
 	}
 
 	/**
-	 * Returns the held lock for the first name in the annotation.
+	 * Gives the method's code the held lock for the first name in the annotation.
 	 */
 	public HeldLock firstLock() {
-		return Objects.requireNonNull(this.locks.get(this.names.get(0))).countedLock.lock;
+		CountedLock first = firstCountedLock();
+		first.isGivenOut = true;
+		return first.lock;
+	}
+
+	private CountedLock firstCountedLock() {
+		return Objects.requireNonNull(this.locks.get(this.names.get(0))).countedLock;
 	}
 
 	/**
@@ -486,7 +492,8 @@ public final class LockedCall {
 	 * @return the exception for a lost lock whose loss the work has not seen, if any
 	 */
 	@Nullable LeaseLostException findUnseenLoss() {
-		if (this.taskLocks != null && UnseenLoss.isSeen(firstLock())) {
+		CountedLock first = firstCountedLock();
+		if (this.taskLocks != null && first.isGivenOut && UnseenLoss.isSeen(first.lock)) {
 			// A task has a second lease, which its code cannot ask.
 			return null;
 		}
@@ -494,7 +501,9 @@ public final class LockedCall {
 			return null;
 		}
 		for (CallQueue queue : this.locks.values()) {
-			LeaseLostException loss = UnseenLoss.find(queue.countedLock.lock, this.method);
+			CountedLock held = queue.countedLock;
+			LeaseLostException loss = held.isGivenOut ? UnseenLoss.find(held.lock, this.method)
+					: UnseenLoss.findAny(held.lock, this.method);
 			if (loss != null) {
 				return loss;
 			}
