@@ -169,7 +169,7 @@ final class CurrentEntities {
 		this.leftUnsaved.keySet().removeIf((entity) -> !this.session.isOpen() || !awaitsFlush(entity));
 	}
 
-	/** What is newer than an inner lock is also newer than the enclosing lock. */
+	/** An entity newer than an inner lock is also newer than the enclosing lock. */
 	private void removeEndedCalls() {
 		while (isLockHeld() && this.calls.element().hasEnded) {
 			Call ended = this.calls.pop();
