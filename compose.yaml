@@ -5,6 +5,7 @@ name: roster
 
 x-member: &member
   image: docker.io/library/zookeeper:3.9.6
+  restart: on-failure
   environment: &member-environment
     ZOO_SERVERS: >-
       server.1=zookeeper-1:2888:3888;2181
@@ -19,6 +20,10 @@ x-member: &member
     ZOO_CFG_EXTRA: snapshotSizeFactor=-1
     # The transaction that ends a session lists all of its ephemeral znodes (ZOOKEEPER-4306).
     SERVER_JVMFLAGS: -Dzookeeper.jute.maxbuffer.extrasize=33554432
+    # A full disk ends the process, which would otherwise append to its log behind half a record, and lose these writes.
+    JDK_JAVA_OPTIONS: >-
+      -XX:+UnlockDiagnosticVMOptions -XX:-CreateCoredumpOnCrash -XX:AbortVMOnException=java.io.
+      "-XX:AbortVMOnExceptionMessage=No space left on device"
     ZK_SERVER_HEAP: "256"
 
 x-application-environment: &application-environment

@@ -1,5 +1,6 @@
 # shellcheck shell=bash
 # Runs a ZooKeeper server in the official image. The arguments are its zoo.cfg, and for a member the hosts of all members.
+# It follows the functions of volumes.sh and ensemble-size.sh.
 config=$1
 others=()
 for host in "${@:2}"; do
@@ -16,10 +17,23 @@ stop() {
   wait "$server"
 }
 
+# Waits for a moment, for the given reason. The probes leave the container alone meanwhile, and show the reason.
+hold() {
+  [[ $1 == "$held" ]] || echo "$1" | tee /tmp/held
+  held=$1
+  sleep 2
+}
+
+# Takes a host, a port and a request. The limit includes the lookup of the host.
+ask() {
+  # shellcheck disable=SC2016 # The inner shell expands its arguments.
+  timeout 2 bash -c 'exec 3<>"/dev/tcp/$1/$2" && printf %s "$3" >&3 && cat <&3' ask "$@" 2>/dev/null
+}
+
 exists() { compgen -G "$1" >/dev/null; }
 is_empty() { ! exists '/data/version-2/snapshot.*'; }
-has_writes() { exists '/datalog/version-2/log.*' || exists '/data/version-2/snapshot.[!0]*'; }
-serves() { printf srvr | nc -w 2 127.0.0.1 2181 | grep -q ^Mode:; }
+has_writes() { exists '/datalog/version-2/log.*' || exists '/data/version-2/snapshot.[!0]*' || has_set_aside; }
+serves() { ask 127.0.0.1 2181 srvr | grep -q ^Mode:; }
 
 # A start without a vote stores the epoch -1. A later start with a vote would write the empty snapshot.0, and then fail
 # on that epoch.
@@ -82,10 +96,23 @@ purge_early() {
 }
 
 # The pod's address ends with this script. Until then, connections are refused at once instead of timing out.
-trap 'stop; sleep 5; exit 0' TERM INT
-forget_epoch
+trap '[[ -z $server ]] || stop; sleep 5; exit 0' TERM INT
+rm -f /tmp/held
+if ((${#others[@]} == 0)); then refuse_half; else set_aside_half; fi
+# An observer gets no hosts, and is no part of a majority.
+size=$(wanted_size "$config")
+(($# == 1)) || refuse_jump "$size" "${others[@]}"
 purge_early &
+await_room
+rm -f /tmp/held
+forget_epoch
+end_at_full_disk
 if ((${#others[@]} == 0)); then
+  start
+elif is_empty && has_set_aside; then
+  echo "This member has lost half of its data, and does not vote. It waits until the others have a leader. If too few of them have data, see \"All data is lost\" in src/docs/how-to/recover.md."
+  # These flags come last, so they override the user's.
+  export JVMFLAGS="$JVMFLAGS -Dzookeeper.db.autocreate=false -Dzookeeper.fastleader.maxNotificationInterval=5000"
   start
 elif command -v nc >/dev/null; then
   SERVER_JVMFLAGS="-Dzookeeper.db.autocreate=false $SERVER_JVMFLAGS"
@@ -98,4 +125,6 @@ else
   echo "This image lacks nc, so a member that has lost its volumes votes, and the ensemble can lose writes."
   start
 fi
+end_at_failed_write "$server" &
+(($# == 1)) || confirm_size "$server" "$size" "${others[@]}" &
 wait "$server"

@@ -17,6 +17,8 @@ spec:
         - port: quorum
         - port: election
         - port: client
+        # With TLS, a new member reads the size of the ensemble here.
+        - port: metrics
         {{- include "roster.tunnelPort" $ | nindent 8 }}
     {{- if include "roster.observers" $ }}
     - from:

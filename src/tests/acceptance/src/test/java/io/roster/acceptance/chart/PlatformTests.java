@@ -5,6 +5,8 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -215,6 +218,20 @@ class PlatformTests {
 				process.destroyForcibly();
 			}
 		}
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "startupProbe, 0, ''", "livenessProbe, 0, ''", "readinessProbe, 1, The disk is full." })
+	void aMemberThatIsHeldBackIsNotKilledAndShowsTheReason(String probe, int exitCode, String output,
+			@TempDir Path folder) throws Exception {
+		Files.writeString(folder.resolve("held"), "The disk is full.\n");
+		String command = text(rendered(Map.of()).object("StatefulSet", "zookeeper"), "spec", "template", "spec",
+				"containers", 0, probe, "exec", "command", 2);
+		Process process = new ProcessBuilder("bash", "-c", command.replace("/tmp/", "")).directory(folder.toFile())
+			.start();
+		assertThat(process.onExit()).succeedsWithin(1, TimeUnit.MINUTES);
+		assertThat(process.exitValue()).isEqualTo(exitCode);
+		assertThat(process.getInputStream()).hasContent(output);
 	}
 
 }

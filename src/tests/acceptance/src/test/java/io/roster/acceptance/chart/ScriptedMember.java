@@ -2,6 +2,7 @@ package io.roster.acceptance.chart;
 
 import java.io.File;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -32,11 +33,11 @@ final class ScriptedMember {
 	private static final Pattern LIBRARIES = Pattern
 		.compile("zookeeper-|slf4j-api|metrics-core|snappy-java|commons-io|netty-");
 
-	private static final String JAVA = "'" + Java.executable() + "' $SERVER_JVMFLAGS ";
+	private static final String JAVA = "'" + Java.executable() + "' $SERVER_JVMFLAGS $JVMFLAGS ";
 
 	private final int ordinal;
 
-	private final Ensemble ensemble;
+	private Ensemble ensemble;
 
 	private final Path folder;
 
@@ -54,10 +55,16 @@ final class ScriptedMember {
 	}
 
 	static List<ScriptedMember> ensemble(int size, Path folder) {
-		Ensemble ensemble = new Ensemble(size, FreePorts.next(), FreePorts.next(), FreePorts.next());
+		Ensemble ensemble = new Ensemble(size, FreePorts.next(), FreePorts.next(), FreePorts.next(), FreePorts.next());
 		return IntStream.range(0, size)
 			.mapToObj((ordinal) -> new ScriptedMember(ordinal, ensemble, folder.resolve("zookeeper-" + ordinal)))
 			.toList();
+	}
+
+	/** Sets the number of members in this member's pod, from the next start on. */
+	void resize(int size) {
+		this.ensemble = new Ensemble(size, this.ensemble.clientPort(), this.ensemble.quorumPort(),
+				this.ensemble.electionPort(), this.ensemble.metricsPort());
 	}
 
 	/** Overrides only these lines of {@code zoo.cfg}, from the next start on. */
@@ -116,6 +123,7 @@ final class ScriptedMember {
 				dataDir=./data
 				dataLogDir=./datalog
 				admin.enableServer=false
+				4lw.commands.whitelist=srvr,conf
 				clientPortAddress=%s
 				clientPort=%d
 				""".formatted(host(this.ordinal), this.ensemble.clientPort()));
@@ -126,9 +134,15 @@ final class ScriptedMember {
 	}
 
 	private String script() throws IOException {
-		return Files.readString(ChartTests.CHART.resolve("files/zookeeper.sh"))
+		StringBuilder files = new StringBuilder();
+		for (String name : List.of("volumes.sh", "ensemble-size.sh", "zookeeper.sh")) {
+			files.append(Files.readString(ChartTests.CHART.resolve("files").resolve(name)));
+		}
+		return files.toString()
 			.replaceAll("/(data|datalog|tmp)/", "./$1/")
 			.replace("\"$host\" 2888", "\"${host#*.}\" 2888")
+			.replace("\"$host\" 2181", "\"${host#*.}\" " + this.ensemble.clientPort())
+			.replace("\"$host\" 7000", "\"${host#*.}\" " + this.ensemble.metricsPort())
 			.replace(" 2888", " " + this.ensemble.quorumPort())
 			.replace("127.0.0.1 2181", "$POD_IP " + this.ensemble.clientPort())
 			.replace("> 1024", "> 0")
@@ -163,6 +177,15 @@ final class ScriptedMember {
 
 	String log() throws IOException {
 		return Files.readString(this.folder.resolve("log"));
+	}
+
+	/** Returns the place of a file that the container has at this absolute path. */
+	Path file(String path) {
+		return this.folder.resolve(path.substring(1));
+	}
+
+	InetSocketAddress metricsAddress() {
+		return new InetSocketAddress(host(this.ordinal), this.ensemble.metricsPort());
 	}
 
 	boolean hasLoadedItsData() {
@@ -201,7 +224,7 @@ final class ScriptedMember {
 		FileSystemUtils.deleteRecursively(this.folder);
 	}
 
-	private record Ensemble(int size, int clientPort, int quorumPort, int electionPort) {
+	private record Ensemble(int size, int clientPort, int quorumPort, int electionPort, int metricsPort) {
 	}
 
 }
