@@ -4,8 +4,11 @@
 name: roster
 
 x-member: &member
-  image: docker.io/library/zookeeper:3.9.6
+  image: &zookeeper docker.io/library/zookeeper:3.9.6
   restart: on-failure
+  depends_on:
+    new-ensemble:
+      condition: service_completed_successfully
   environment: &member-environment
     ZOO_SERVERS: >-
       server.1=zookeeper-1:2888:3888;2181
@@ -21,9 +24,11 @@ x-member: &member
     # The transaction that ends a session lists all of its ephemeral znodes (ZOOKEEPER-4306).
     SERVER_JVMFLAGS: -Dzookeeper.jute.maxbuffer.extrasize=33554432
     # A full disk ends the process, which would otherwise append to its log behind half a record, and lose these writes.
+    # An empty member does not vote, and asks for the leader every 5 s: see new-ensemble.
     JDK_JAVA_OPTIONS: >-
       -XX:+UnlockDiagnosticVMOptions -XX:-CreateCoredumpOnCrash -XX:AbortVMOnException=java.io.
       "-XX:AbortVMOnExceptionMessage=No space left on device"
+      -Dzookeeper.db.autocreate=false -Dzookeeper.fastleader.maxNotificationInterval=5000
     ZK_SERVER_HEAP: "256"
 
 x-application-environment: &application-environment
@@ -63,6 +68,23 @@ x-bikesvc-environment: &bikesvc-environment
   SPRING_DATASOURCE_URL: jdbc:h2:file:/data/bikes;AUTO_SERVER=TRUE;WRITE_DELAY=0
 
 services:
+  # Lets empty members vote only if all are empty. Otherwise one that has lost its volume could elect a leader without
+  # the newest writes. ZooKeeper deletes the file "initialize" when it has read it.
+  new-ensemble:
+    image: *zookeeper
+    working_dir: /members
+    entrypoint:
+      - bash
+      - -ec
+      - |
+        compgen -G '*/version-2/snapshot.*' >/dev/null && exit 0
+        rm -f {1,2,3}/version-2/{acceptedEpoch,currentEpoch}
+        touch {1,2,3}/initialize
+    volumes:
+      - zookeeper-1:/members/1
+      - zookeeper-2:/members/2
+      - zookeeper-3:/members/3
+
   zookeeper-1:
     <<: *member
     environment:

@@ -3,6 +3,7 @@
 
 # After a failed write, ZooKeeper joins the ensemble again, and appends to its log behind half a record. Its next start
 # would lose all later writes. A new process begins a new log, so the JVM ends where it would throw this error.
+# shellcheck disable=SC2089,SC2090 # Java reads the quotes.
 end_at_full_disk() {
   JDK_JAVA_OPTIONS+=' -XX:+UnlockDiagnosticVMOptions -XX:-CreateCoredumpOnCrash -XX:AbortVMOnException=java.io.'
   JDK_JAVA_OPTIONS+=' "-XX:AbortVMOnExceptionMessage=No space left on device"'

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.yaml.snakeyaml.Yaml;
 
 import org.springframework.util.FileSystemUtils;
 
@@ -144,6 +146,25 @@ class StartScriptTests {
 			.toList();
 		assertThat(flags).isNotEmpty();
 		assertThat(Repository.root().resolve("compose.yaml")).content().contains(flags);
+	}
+
+	@Test
+	void composeLetsEmptyMembersVoteOnlyIfAllAreEmpty() throws Exception {
+		Map<String, Object> compose = new Yaml().load(Files.readString(Repository.root().resolve("compose.yaml")));
+		assertThat(Manifests.text(compose, "services", "zookeeper-1", "environment", "JDK_JAVA_OPTIONS"))
+			.contains("-Dzookeeper.db.autocreate=false");
+		String script = Manifests.text(compose, "services", "new-ensemble", "entrypoint", 2);
+		ProcessBuilder service = new ProcessBuilder("bash", "-ec", script).directory(this.folder.toFile());
+		List<Path> volumes = Stream.of("1", "2", "3").map(this.folder::resolve).toList();
+		for (Path volume : volumes) {
+			Files.createDirectories(volume.resolve("version-2"));
+		}
+		Path snapshot = Files.createFile(this.folder.resolve("2/version-2/snapshot.0"));
+		assertThat(service.start().waitFor()).isZero();
+		assertThat(volumes).noneMatch((volume) -> Files.exists(volume.resolve("initialize")));
+		Files.delete(snapshot);
+		assertThat(service.start().waitFor()).isZero();
+		assertThat(volumes).allMatch((volume) -> Files.exists(volume.resolve("initialize")));
 	}
 
 	@Test
