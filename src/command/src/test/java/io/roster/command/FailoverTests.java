@@ -65,7 +65,7 @@ class FailoverTests {
 	@Test
 	void aChangeGoesToTheServerThatWasCurrent() {
 		this.first.answer("GET /config/shop", OLD);
-		this.second.answer("PUT /config/shop/mode", "{}");
+		this.second.answer("PUT /config/shop/mode", "{'value':'old'}");
 		assertThat(run("config set shop mode old").lines()).containsExactly("- mode=new", "+ mode=old", "Written.");
 		assertThat(this.first.calls()).containsExactly("GET /config/shop");
 	}

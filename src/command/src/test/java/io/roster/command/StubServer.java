@@ -32,6 +32,8 @@ public final class StubServer implements AfterEachCallback {
 
 	private static final int HANG_UP = 0;
 
+	private static final String WITH_SECRETS = " with secrets";
+
 	static {
 		// Otherwise each answer waits 40 ms between its head and its body.
 		System.setProperty("sun.net.httpserver.nodelay", "true");
@@ -65,6 +67,11 @@ public final class StubServer implements AfterEachCallback {
 
 	public void answer(String call, int status, byte[] body, Map<String, String> headers) {
 		this.answers.put(call, new Answer(status, body, headers));
+	}
+
+	/** Prepares another answer for the call if it asks for secrets. */
+	public void answerWithSecrets(String call, int status, String json) {
+		answer(call + WITH_SECRETS, status, json);
 	}
 
 	/** Takes this call, and closes the connection without an answer. */
@@ -109,6 +116,9 @@ public final class StubServer implements AfterEachCallback {
 					new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
 			Answer answer = exchange.getRequestURI().getPath().startsWith("/api/v1/")
 					? this.answers.getOrDefault(call, NOT_FOUND) : NOT_FOUND;
+			if (!"mask".equals(exchange.getRequestHeaders().getFirst("Roster-Secrets"))) {
+				answer = this.answers.getOrDefault(call + WITH_SECRETS, answer);
+			}
 			if (answer.status() == HANG_UP) {
 				return;
 			}

@@ -8,6 +8,7 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -51,10 +52,31 @@ public final class Api {
 
 	private final PatchClient patchClient;
 
+	private final boolean showsSecrets;
+
 	Api(List<URI> urls, @Nullable String key, @Nullable TrustedCertificates trusted) {
-		this.servers = new ServerFailover(urls);
-		this.client = new UrlConnectionClient(key, trusted);
-		this.patchClient = new PatchClient(key, trusted);
+		this(new ServerFailover(urls), new UrlConnectionClient(key, trusted), new PatchClient(key, trusted), false);
+	}
+
+	private Api(ServerFailover servers, UrlConnectionClient client, PatchClient patchClient, boolean showsSecrets) {
+		this.servers = servers;
+		this.client = client;
+		this.patchClient = patchClient;
+		this.showsSecrets = showsSecrets;
+	}
+
+	/**
+	 * Returns a client for the same servers that asks for secrets instead of their masks.
+	 * A viewer gets the status 403 for a response that has one.
+	 */
+	public Api withSecrets() {
+		return new Api(this.servers, this.client, this.patchClient, true);
+	}
+
+	private Map<String, String> withSecretsHeader(Map<String, String> headers) {
+		Map<String, String> all = new HashMap<>(headers);
+		all.put("Roster-Secrets", this.showsSecrets ? "show" : "mask");
+		return all;
 	}
 
 	/**
@@ -173,7 +195,7 @@ public final class Api {
 	 */
 	public Response call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
 		if (method.equals("PATCH")) {
-			return executeOnce((url) -> this.patchClient.send(apiUrl(url, path), body, headers));
+			return executeOnce((url) -> this.patchClient.send(apiUrl(url, path), body, withSecretsHeader(headers)));
 		}
 		return executeOnce((url) -> exchange(open(url, method, path, headers), body));
 	}
@@ -215,7 +237,7 @@ public final class Api {
 
 	private HttpURLConnection open(URI url, String method, String path, Map<String, String> headers)
 			throws IOException {
-		return this.client.open(apiUrl(url, path), method, headers);
+		return this.client.open(apiUrl(url, path), method, withSecretsHeader(headers));
 	}
 
 	/**

@@ -36,6 +36,10 @@ public final class ServerOptions {
 					+ "By default $ROSTER_CACERT, or the certificates that Java trusts.")
 	public @Nullable Path cacert;
 
+	@Option(names = "--show-secrets", scope = ScopeType.INHERIT,
+			description = "Print passwords and other secrets instead of ******. Only an operator may.")
+	public boolean showsSecrets;
+
 	private final InputFile keyContent = new InputFile();
 
 	private final InputFile cacertContent = new InputFile();
@@ -44,7 +48,8 @@ public final class ServerOptions {
 	 * Creates a client for the given servers, with the configured key and certificates.
 	 */
 	public Api createApi(List<URI> urls) {
-		return new Api(urls, key(), loadTrustedCertificates(urls));
+		Api api = new Api(urls, key(), loadTrustedCertificates(urls));
+		return this.showsSecrets ? api.withSecrets() : api;
 	}
 
 	/**

@@ -52,7 +52,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	private List<String> names = new ArrayList<>();
 
 	@Option(names = "--exclude", paramLabel = "FILE", split = ",",
-			description = "Names of files to ignore, such as compose.yml.")
+			description = "Names of files to ignore, such as compose.yml. Their stored values stay, also with --prune.")
 	private List<String> excluded = new ArrayList<>();
 
 	@Option(names = "--prune",
@@ -70,6 +70,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	@Mixin
 	private final WriteOptions options = new WriteOptions();
+
+	/** The body of each application's request for a comparison. */
+	private final Map<String, Map<String, ?>> requests = new HashMap<>();
 
 	/**
 	 * Prints the files, their differences from the stored values, and any warnings.
@@ -91,13 +94,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 			repository.doubtfulProfiles().forEach(terminal()::printError);
 		}
 		diffs.forEach((diff) -> diff.printWarnings(terminal()));
-		if (this.prune) {
-			for (ConfigDiff diff : diffs) {
-				if (diff.deletionCount() > 0) {
-					warnOfExcludedFiles(diff);
-				}
-			}
-		}
 		warnOfApplicationsWithoutFiles(api, repository);
 		if (!this.force && diffs.stream().noneMatch(ConfigDiff::hasValues)) {
 			throw new Failure(Failure.REFUSED, "the files have no properties. If that is intended, add --force");
@@ -134,13 +130,16 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 				continue;
 			}
 			files.putAll(shared);
-			Api.Response response = api.call("POST", Api.path("/config/%s/files/diff", application),
-					Map.of("files", files, "prune", this.prune), Map.of());
+			UnreadFiles unread = new UnreadFiles(repository, application);
+			this.requests.put(application, Map.of("files", files, "prune", this.prune && unread.allowPruning()));
+			Api.Response response = requestDiff(api, application);
 			if (BAD_FILE_STATUSES.contains(response.status())) {
 				response.errorMessage().lines().forEach((problem) -> problems.add(application + ": " + problem));
 				continue;
 			}
-			diffs.add(toDiff(application, response));
+			ConfigDiff diff = toDiff(application, response);
+			unread.protect(diff, this.prune).forEach(terminal()::printError);
+			diffs.add(diff);
 			// Rejected shared files are left out, or each application would repeat their
 			// problems.
 			if (application.equals(ConfigRepository.SHARED)) {
@@ -152,6 +151,11 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 			throw new Failure(Failure.REFUSED, "the check of the files failed, and nothing was changed");
 		}
 		return diffs;
+	}
+
+	private Api.Response requestDiff(Api api, String application) {
+		return api.call("POST", Api.path("/config/%s/files/diff", application), this.requests.get(application),
+				Map.of());
 	}
 
 	private static ConfigDiff toDiff(String application, Api.Response response) {
@@ -176,16 +180,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 			}
 		}
 		return texts;
-	}
-
-	private void warnOfExcludedFiles(ConfigDiff diff) {
-		for (String name : this.excluded) {
-			if (name.startsWith(diff.application() + ".") || name.startsWith(diff.application() + "-")) {
-				terminal()
-					.printError("%s is excluded, so --prune deletes any stored values of %s that only this file has"
-						.formatted(name, diff.application()));
-			}
-		}
 	}
 
 	private void warnOfApplicationsWithoutFiles(Api api, ConfigRepository repository) {
@@ -225,10 +219,13 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	}
 
 	private void write(Api api, List<ConfigDiff> diffs) {
-		for (WriteOrder.Step step : new WriteOrder(diffs).steps()) {
+		List<ConfigDiff> unmasked = diffs.stream()
+			.map((diff) -> diff.unmasked(() -> requestDiff(api.withSecrets(), diff.application()).requireSuccess()))
+			.toList();
+		for (WriteOrder.Step step : new WriteOrder(unmasked).steps()) {
 			ConfigDiff diff = step.diff();
 			try {
-				diff.write(api, step.edits(), this.options.why);
+				diffs.get(unmasked.indexOf(diff)).json().putAll(diff.write(api, step.edits(), this.options.why));
 			}
 			catch (Failure ex) {
 				terminal().printError("stopped at %s. Earlier applications stay written. Run the command again."
@@ -246,7 +243,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 			.toList();
 		UsageWait wait = new UsageWait(terminal(), api, this.options);
 		diffs.forEach((diff) -> wait.omitWarnings(diff.warnings()));
-		wait.await(edits);
+		wait.await(edits, diffs.stream().mapToLong(ConfigDiff::latestVersion).max().orElse(0));
 		diffs.forEach((diff) -> diff.addUsage(wait, edits));
 		printJson(diffs);
 		return wait.report(edits);

@@ -45,15 +45,17 @@ public final class ConfigCommand extends Subcommand {
 	 * @throws Failure if the property does not exist or, without {@code --json}, if the
 	 * application has no properties to show
 	 */
-	@Command(description = "Show the applications, the properties of one, or one value, and which instances use them.")
+	@Command(description = "Show the applications, the properties of one, or one value, and which instances use them. "
+			+ "With KEY, it prints the real value of a secret, which only an operator may read.")
 	int get(@Parameters(arity = "0..1", paramLabel = "APPLICATION",
 			description = APPLICATION) @Nullable String application,
 			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
 		String path = (application != null) ? Api.path("/config/%s", application) : "/config";
-		Api.Response response = createApi().read(path);
+		Api api = createApi();
+		Api.Response response = api.read(path);
 		JsonObject found = response.requireSuccess();
 		if (application != null && key != null) {
-			return printProperty(response, application, key);
+			return printProperty(unmask(api, response, application, key), application, key);
 		}
 		if (terminal().isJson) {
 			terminal().printJson(found);
@@ -69,6 +71,20 @@ public final class ConfigCommand extends Subcommand {
 			ValueUsage.warnIfNoInstances(found, terminal());
 		}
 		return exitCodeAfter(found, terminal().isJson);
+	}
+
+	/** Reads the application again with its secrets, if the property is one. */
+	private static Api.Response unmask(Api api, Api.Response response, String application, String key) {
+		JsonObject property = response.requireSuccess().getObject("properties").getObject(key);
+		if (property == null || !property.getBoolean("masked")) {
+			return response;
+		}
+		Api.Response unmasked = api.withSecrets().read(Api.path("/config/%s", application));
+		if (unmasked.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+			throw new Failure(Failure.REFUSED,
+					"%s of %s has a secret, which only an operator may read".formatted(key, application));
+		}
+		return unmasked;
 	}
 
 	/**
@@ -110,8 +126,7 @@ public final class ConfigCommand extends Subcommand {
 
 	/**
 	 * Sets a property with {@link #write} and returns the exit code. Warns first if the
-	 * value looks like a file reference or a password in plain text, but stores it
-	 * literally all the same.
+	 * value looks like a file reference, but stores it literally all the same.
 	 */
 	@Command(description = "Write a property, and say which running instances use it.")
 	int set(@Parameters(paramLabel = "APPLICATION", description = APPLICATION) String application,
@@ -120,10 +135,9 @@ public final class ConfigCommand extends Subcommand {
 					description = "The new value. If it begins with -, put -- before the application.") String value,
 			@Mixin WriteOptions options) {
 		if (FILE_REFERENCE.matcher(value).matches()) {
-			terminal().printError("the value is the text '" + value + "' itself. For the content of a file, "
+			terminal().printError("the value is this text itself. For the content of a file, "
 					+ "write \"$(cat FILE)\". For a file of properties, see: roster config import");
 		}
-		PlainPasswords.warn(new ConfigEdit(application, key, null, value), terminal());
 		return write(createApi(), application, key, value, options);
 	}
 
@@ -185,7 +199,8 @@ public final class ConfigCommand extends Subcommand {
 					description = "The version, as 'roster config history' shows it. By default the one before.") @Nullable String version,
 			@Mixin WriteOptions options) {
 		Api api = createApi();
-		List<JsonObject> versions = Api.entries(readVersions(api, application, key).requireCurrent(), "versions");
+		List<JsonObject> versions = Api.entries(readVersions(api.withSecrets(), application, key).requireCurrent(),
+				"versions");
 		JsonObject wanted = findVersion(versions, version);
 		if (version == null && versions.size() == 1) {
 			throw new Failure(Failure.REFUSED,
@@ -229,40 +244,76 @@ public final class ConfigCommand extends Subcommand {
 	private int write(Api api, String application, String key, @Nullable String value, WriteOptions options) {
 		JsonObject found = api.get(Api.path("/config/%s", application));
 		JsonObject stored = found.getObject("properties").getObject(key);
-		String storedValue = (stored != null) ? stored.getString("value") : null;
-		ConfigEdit edit = new ConfigEdit(application, key, storedValue, value);
-		boolean isChange = !Objects.equals(edit.before(), value);
+		String before = (stored != null) ? stored.getString("value") : null;
+		ConfigEdit shown = new ConfigEdit(application, key, before, before);
 		JsonObject result = new JsonObject();
 		result.put("dryRun", options.dryRun);
-		if (!isChange) {
+		if (Objects.equals(before, value) || (value != null && hasSecret(api, found, shown, value))) {
 			String state = (value != null) ? "has this value" : "does not exist";
 			terminal().printValue("%s of %s %s already.".formatted(key, application, state));
 		}
 		else {
-			edit.printDiff(terminal());
+			ConfigEdit edit = new ConfigEdit(application, key, before, value);
+			result.putAll(options.dryRun ? preview(api, edit) : send(api, edit, stored, options.why));
+			// Only the server knows what is secret, so its answer is printed.
+			shown = new ConfigEdit(application, key, before, result.getString(options.dryRun ? "after" : "value"));
+			shown.printDiff(terminal());
 			if (value == null) {
 				ListGap.warn(key, found.getObject("properties").keySet(), terminal());
+			}
+			if (!options.dryRun) {
+				terminal().printValue("Written.");
 			}
 		}
 		if (options.dryRun) {
 			ValueUsage.warnIfNoInstances(found, terminal());
-			if (isChange) {
-				result.put("before", edit.before());
-				result.put("after", value);
-			}
 			terminal().printJson(result);
 			return 0;
 		}
-		if (isChange) {
-			result.putAll(send(api, edit, stored, options.why));
-			terminal().printValue("Written.");
-		}
-		List<ConfigEdit> edits = List.of(edit);
+		List<ConfigEdit> edits = List.of(shown);
 		UsageWait wait = new UsageWait(terminal(), api, options);
-		wait.await(edits);
-		result.put("usage", wait.json(edit));
+		wait.await(edits, UsageWait.versionOf((stored == null || result.has("version")) ? result : stored));
+		result.put("usage", wait.json(shown));
 		terminal().printJson(result);
 		return wait.report(edits);
+	}
+
+	/** Returns whether the value is the one behind the property's mask. */
+	private static boolean hasSecret(Api api, JsonObject found, ConfigEdit edit, String value) {
+		JsonObject missing = new JsonObject();
+		if (!found.getObject("properties").getObject(edit.key(), missing).getBoolean("masked")) {
+			return false;
+		}
+		JsonObject unmasked = api.withSecrets().get(Api.path("/config/%s", edit.application()));
+		return value.equals(unmasked.getObject("properties").getObject(edit.key(), missing).getString("value"));
+	}
+
+	private static JsonObject preview(Api api, ConfigEdit edit) {
+		String value = edit.value();
+		JsonObject preview = new JsonObject();
+		preview.put("before", edit.before());
+		preview.put("after", (value != null) ? mask(api, edit, value) : null);
+		return preview;
+	}
+
+	/**
+	 * Lets the server mask a value, as the only one of a file. If the server does not
+	 * accept that file, the whole value is masked.
+	 */
+	private static String mask(Api api, ConfigEdit edit, String value) {
+		// A list in a file must begin with its first element.
+		String text = ConfigFormat.PROPERTIES.formatProperty(edit.key().replaceAll("\\[\\d+]", "[0]"), value);
+		Api.Response response = api.call("POST", Api.path("/config/%s/file/diff", edit.application()),
+				Map.of("text", text, "format", ConfigFormat.PROPERTIES.name()), Map.of());
+		if (response.status() != HttpURLConnection.HTTP_OK) {
+			return ConfigEdit.MASK;
+		}
+		return new ConfigDiff(edit.application(), response.requireSuccess()).edits(true)
+			.stream()
+			.map(ConfigEdit::value)
+			.filter(Objects::nonNull)
+			.findFirst()
+			.orElse(ConfigEdit.MASK);
 	}
 
 	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject stored, @Nullable String why) {

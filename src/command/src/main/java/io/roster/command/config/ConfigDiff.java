@@ -1,11 +1,17 @@
 package io.roster.command.config;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
+import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
+import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +31,61 @@ public record ConfigDiff(String application, JsonObject json) {
 	/** Returns whether the files have any value. */
 	public boolean hasValues() {
 		return edits(true).stream().anyMatch((edit) -> edit.value() != null);
+	}
+
+	/** Returns whether the files have a value for a profile, which is empty for none. */
+	boolean hasValues(String profile) {
+		return entries(true).stream().anyMatch((entry) -> isOf(profile, entry) && entry.has("value"));
+	}
+
+	/**
+	 * Removes a profile from the comparison.
+	 * @return whether it had changes
+	 */
+	boolean omit(String profile) {
+		this.json.getArray("unchanged", new JsonArray()).removeIf((entry) -> isOf(profile, (JsonObject) entry));
+		return this.json.getArray("changes", new JsonArray()).removeIf((entry) -> isOf(profile, (JsonObject) entry));
+	}
+
+	private static boolean isOf(String profile, JsonObject entry) {
+		return entry.getString("profile", "").equals(profile);
+	}
+
+	/**
+	 * Returns these changes with their real values, to be written and never printed.
+	 * @param comparison repeats the comparison without masks. It is only called if a
+	 * change has one
+	 */
+	ConfigDiff unmasked(Supplier<JsonObject> comparison) {
+		if (entries(false).stream().noneMatch((entry) -> entry.getBoolean("masked"))) {
+			return this;
+		}
+		Map<List<String>, JsonObject> real = new HashMap<>();
+		new ConfigDiff(this.application, comparison.get()).entries(false)
+			.forEach((entry) -> real.put(identify(entry), entry));
+		JsonArray changes = new JsonArray();
+		for (JsonObject shown : entries(false)) {
+			JsonObject change = real.get(identify(shown));
+			if (change == null) {
+				throw new Failure(Failure.REFUSED,
+						"nothing was changed, because somebody has written %s of %s meanwhile. Run the command again"
+							.formatted(shown.getString("key"), this.application));
+			}
+			changes.add(change);
+		}
+		return new ConfigDiff(this.application, new JsonObject(Map.of("changes", changes)));
+	}
+
+	private static List<String> identify(JsonObject entry) {
+		return List.of(entry.getString("profile", ""), entry.getString("key"), entry.getString("version", ""));
+	}
+
+	/** Returns the latest version that was compared or written. */
+	long latestVersion() {
+		return Stream.concat(Stream.of(this.json), entries(true).stream())
+			.mapToLong(UsageWait::versionOf)
+			.max()
+			.orElseThrow();
 	}
 
 	/**
@@ -67,12 +128,10 @@ public record ConfigDiff(String application, JsonObject json) {
 	}
 
 	/**
-	 * Prints the server's warnings to standard error, and warns of each changed or
-	 * unchanged value that looks like a password in plain text.
+	 * Prints the server's warnings to standard error.
 	 */
 	public void printWarnings(Terminal terminal) {
 		warnings().forEach(terminal::printError);
-		edits(true).forEach((edit) -> PlainPasswords.warn(edit, terminal));
 	}
 
 	/** Returns the server's warnings about the file. */
@@ -81,10 +140,10 @@ public record ConfigDiff(String application, JsonObject json) {
 	}
 
 	/**
-	 * Writes the given changes atomically and adds the response to the JSON. Fails if one
-	 * of the values has been modified concurrently.
+	 * Writes the given changes atomically and returns the response. Fails if one of the
+	 * values has been modified concurrently.
 	 */
-	public void write(Api api, List<ConfigEdit> edits, @Nullable String reason) {
+	public JsonObject write(Api api, List<ConfigEdit> edits, @Nullable String reason) {
 		Set<ConfigEdit> selected = Set.copyOf(edits);
 		JsonObject body = new JsonObject();
 		body.put("reason", reason);
@@ -99,7 +158,7 @@ public record ConfigDiff(String application, JsonObject json) {
 			changes.add(item);
 		}
 		body.put("changes", changes);
-		this.json.putAll(api.change("POST", Api.path("/config/%s", this.application), body));
+		return api.change("POST", Api.path("/config/%s", this.application), body);
 	}
 
 	/**

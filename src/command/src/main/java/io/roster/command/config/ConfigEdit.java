@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record ConfigEdit(String application, String key, @Nullable String before, @Nullable String value) {
 
+	/** What the server shows in place of a secret. */
+	static final String MASK = "******";
+
 	/**
 	 * Prints the old value as a removed line and the new value as an added line, where
 	 * present.

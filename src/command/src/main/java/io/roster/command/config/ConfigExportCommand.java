@@ -1,5 +1,6 @@
 package io.roster.command.config;
 
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,7 +18,8 @@ import picocli.CommandLine.Parameters;
  * as a YAML or properties file.
  */
 @Command(name = "export",
-		description = "Print the properties of an application as a file, with a document for each of its profiles.")
+		description = "Print the properties of an application as a file, with a document for each of its profiles. "
+				+ "An operator gets the secrets, and a viewer gets masks.")
 final class ConfigExportCommand extends Subcommand implements Runnable {
 
 	private static final String ACTIVATE = "spring.config.activate.";
@@ -36,7 +38,7 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 		for (JsonObject stored : ValueUsage.objects(api.get("/config"), "applications")) {
 			String name = stored.getString("name");
 			if (name.equals(this.application) || name.startsWith(this.application + ",")) {
-				found.put(name, extractValues(api.get(Api.path("/config/%s", name))));
+				found.put(name, extractValues(read(api, name)));
 			}
 		}
 		if (found.isEmpty()) {
@@ -44,6 +46,24 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 		}
 		terminal().printJson(found);
 		formatLines(found).forEach(terminal()::print);
+	}
+
+	private JsonObject read(Api api, String name) {
+		String path = Api.path("/config/%s", name);
+		JsonObject found = api.get(path);
+		if (found.getObject("properties")
+			.values()
+			.stream()
+			.noneMatch((each) -> ((JsonObject) each).getBoolean("masked"))) {
+			return found;
+		}
+		Api.Response unmasked = api.withSecrets().read(path);
+		if (unmasked.status() != HttpURLConnection.HTTP_FORBIDDEN) {
+			return unmasked.requireCurrent();
+		}
+		terminal().printError("the export has %s in place of the secrets of %s, which only an operator may read"
+			.formatted(ConfigEdit.MASK, name));
+		return found;
 	}
 
 	private static JsonObject extractValues(JsonObject application) {

@@ -49,7 +49,8 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 	@Override
 	public Integer call() {
 		Api api = createApi();
-		ConfigDiff diff = new ConfigDiff(this.application, requestDiff(api, this.reader.read(this.file)));
+		String text = this.reader.read(this.file);
+		ConfigDiff diff = new ConfigDiff(this.application, requestDiff(api, text));
 		if (!diff.hasValues()) {
 			throw new Failure(Failure.REFUSED, this.file + " has no properties");
 		}
@@ -62,7 +63,8 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 			return 0;
 		}
 		if (diff.hasChanges()) {
-			diff.write(api, diff.edits(false), this.options.why);
+			ConfigDiff unmasked = diff.unmasked(() -> requestDiff(api.withSecrets(), text));
+			diff.json().putAll(unmasked.write(api, unmasked.edits(false), this.options.why));
 			terminal().print("Written.");
 		}
 		// Check unchanged values too: a script that is run again must not succeed merely
@@ -70,7 +72,7 @@ final class ConfigImportCommand extends Subcommand implements Callable<Integer> 
 		List<ConfigEdit> edits = diff.edits(this.options.requireUse || !diff.hasChanges());
 		UsageWait wait = new UsageWait(terminal(), api, this.options);
 		wait.omitWarnings(diff.warnings());
-		wait.await(edits);
+		wait.await(edits, diff.latestVersion());
 		diff.addUsage(wait, edits);
 		terminal().printJson(diff.json());
 		return wait.report(edits);

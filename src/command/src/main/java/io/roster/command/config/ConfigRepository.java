@@ -2,6 +2,7 @@ package io.roster.command.config;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -43,12 +44,17 @@ public final class ConfigRepository {
 
 	private final List<String> skippedFiles = new ArrayList<>();
 
+	/** The excluded files. They need not exist. */
+	private final List<Path> excludedFiles = new ArrayList<>();
+
+	private final List<Path> filesInSubfolders = new ArrayList<>();
+
 	/**
 	 * Lists the files, and finds the application and the profile of each. A file belongs
 	 * to the longest known application name that equals its base name or precedes a
 	 * hyphen in it, and the rest is the profile. Any other file defines a new
 	 * application.
-	 * @param excluded the names of files and subfolders to ignore
+	 * @param excluded the names or paths of files and subfolders to ignore
 	 * @param names names that are known to be applications
 	 * @throws Failure if a folder is unreadable, there are no files, two files have the
 	 * same name, or one of the given applications has no file
@@ -59,14 +65,9 @@ public final class ConfigRepository {
 		Set<String> applications = new HashSet<>(names);
 		applications.add(SHARED);
 		for (Path file : files) {
-			String stem = stem(file);
-			String application = applications.stream()
-				.filter((name) -> stem.equals(name) || stem.startsWith(name + "-"))
-				.max(Comparator.comparingInt(String::length))
-				.orElse(stem);
-			applications.add(application);
-			String profile = stem.equals(application) ? "" : stem.substring(application.length() + 1);
-			this.entries.add(new Entry(file, application, profile));
+			Entry entry = toEntry(file, applications);
+			applications.add(entry.application());
+			this.entries.add(entry);
 		}
 		for (String name : names) {
 			if (!applications().contains(name)) {
@@ -75,18 +76,36 @@ public final class ConfigRepository {
 		}
 	}
 
+	private static Entry toEntry(Path file, Collection<String> applications) {
+		String stem = stem(file);
+		String application = applications.stream()
+			.filter((name) -> stem.equals(name) || stem.startsWith(name + "-"))
+			.max(Comparator.comparingInt(String::length))
+			.orElse(stem);
+		return new Entry(file, application, stem.equals(application) ? "" : stem.substring(application.length() + 1));
+	}
+
 	private List<Path> listFiles(List<Path> folders, Collection<String> excluded) {
 		Map<String, Path> files = new TreeMap<>();
 		List<Path> listed = folders.stream().map(ConfigRepository::absolute).toList();
+		List<Path> ignored = excluded.stream().map(ConfigRepository::toPath).toList();
+		ignored.stream().filter(ConfigRepository::isConfigFile).forEach(this.excludedFiles::add);
 		for (Path child : folders.stream().flatMap((folder) -> children(folder).stream()).toList()) {
 			String name = nameOf(child);
-			if (name.startsWith(".") || excluded.contains(name) || listed.contains(absolute(child))) {
+			if (name.startsWith(".") || listed.contains(absolute(child))) {
+				continue;
+			}
+			if (Files.isDirectory(child) && Files.isReadable(child)) {
+				children(child).stream().filter(ConfigRepository::isConfigFile).forEach(this.filesInSubfolders::add);
+			}
+			if (ignored.stream()
+				.anyMatch((path) -> absolute(child).endsWith(path) || absolute(child).equals(absolute(path)))) {
 				continue;
 			}
 			if (Files.isDirectory(child)) {
 				this.skippedFolders.add(child.toString());
 			}
-			else if (CONFIG_FILE.matcher(name).matches()) {
+			else if (isConfigFile(child)) {
 				Path duplicate = files.putIfAbsent(name, child);
 				if (duplicate != null) {
 					throw new Failure(Failure.REFUSED,
@@ -138,6 +157,19 @@ public final class ConfigRepository {
 		}
 	}
 
+	private static Path toPath(String excluded) {
+		try {
+			return Path.of(excluded);
+		}
+		catch (InvalidPathException ex) {
+			throw new Failure(Failure.USAGE, "--exclude has '%s', which is not the name of a file".formatted(excluded));
+		}
+	}
+
+	private static boolean isConfigFile(Path file) {
+		return CONFIG_FILE.matcher(nameOf(file)).matches();
+	}
+
 	private static Path absolute(Path path) {
 		return path.toAbsolutePath().normalize();
 	}
@@ -153,6 +185,27 @@ public final class ConfigRepository {
 
 	public List<Entry> entries() {
 		return List.copyOf(this.entries);
+	}
+
+	/** Returns the excluded files whose names belong to the application. */
+	List<Entry> excludedFilesOf(String application) {
+		return filesOf(application, this.excludedFiles);
+	}
+
+	/**
+	 * Returns the files whose names belong to the application, in the direct subfolders
+	 * that are not read.
+	 */
+	List<Entry> subfolderFilesOf(String application) {
+		return filesOf(application, this.filesInSubfolders);
+	}
+
+	private List<Entry> filesOf(String application, List<Path> files) {
+		List<String> applications = applications();
+		return files.stream()
+			.map((file) -> toEntry(file, applications))
+			.filter((entry) -> entry.application().equals(application))
+			.toList();
 	}
 
 	/**

@@ -93,7 +93,7 @@ final class ConfigReversal {
 		}
 		List<ConfigEdit> edits = diff.edits(false);
 		UsageWait wait = new UsageWait(this.terminal, this.api, this.options);
-		wait.await(edits);
+		wait.await(edits, diff.latestVersion());
 		diff.addUsage(wait, edits);
 		this.terminal.printJson(diff.json());
 		return wait.report(edits);

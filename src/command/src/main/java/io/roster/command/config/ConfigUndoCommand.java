@@ -11,6 +11,7 @@ import io.roster.command.terminal.Failure;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -21,8 +22,8 @@ import picocli.CommandLine.Parameters;
 		"Changed values return, new ones are deleted, and deleted ones come back, in all profiles that the step "
 				+ "wrote. The command changes nothing if a value was written again since, or if the history "
 				+ "may be incomplete. An undo is a new step, so a second undo without VERSION undoes the first. "
-				+ "At a terminal and without VERSION, the command asks before it undoes an undo or a rollback, "
-				+ "and before it deletes more than half of the values. Otherwise it warns." })
+				+ "At a terminal and without VERSION, the command asks before it undoes an undo or a rollback. "
+				+ "To delete more than half of the values, it needs --force, or a yes at a terminal." })
 final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 
 	@Parameters(index = "0", paramLabel = "APPLICATION", description = ConfigCommand.APPLICATION)
@@ -31,6 +32,9 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 	@Parameters(index = "1", arity = "0..1", paramLabel = "VERSION",
 			description = "The step, as 'roster config history APPLICATION' shows it. By default the latest.")
 	private @Nullable String version;
+
+	@Option(names = "--force", description = "Let the undo delete more than half of the application's values.")
+	private boolean force;
 
 	@Mixin
 	private final WriteOptions options = new WriteOptions();
@@ -51,10 +55,9 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 			terminal().printError("warning: this step has changed no value. For an earlier value, "
 					+ "see: roster config history APPLICATION KEY");
 		}
-		List<String> warnings = findWarnings(diff, step);
-		warnings.forEach((warning) -> terminal().printError("warning: " + warning));
-		if (!warnings.isEmpty() && this.version == null && terminal().isInteractive() && !this.options.dryRun) {
-			ask(step.getString("version"));
+		findWarnings(diff, step).forEach((warning) -> terminal().printError("warning: " + warning));
+		if (!this.options.dryRun) {
+			confirm(diff, step);
 		}
 		// Names the step of the preview, because another step may be the latest by now.
 		return undo.finish(diff, Map.of("version", step.getString("version")));
@@ -73,14 +76,28 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 		return warnings;
 	}
 
-	private void ask(String step) {
+	private void confirm(ConfigDiff diff, JsonObject step) {
+		String number = step.getString("version");
+		if (diff.json().getBoolean("deletesMost") && !this.force) {
+			String refusal = "nothing was changed, because the undo would delete %s. If that is intended, add --force"
+				.formatted(ConfigReversal.describeDeletions(diff));
+			if (!terminal().isInteractive()) {
+				throw new Failure(Failure.REFUSED, refusal);
+			}
+			ask(number, refusal);
+		}
+		else if (step.getObject("reversal") != null && this.version == null && terminal().isInteractive()) {
+			ask(number, "nothing was changed. To skip the question, name the step: roster config undo %s %s"
+				.formatted(this.application, number));
+		}
+	}
+
+	private void ask(String step, String refusal) {
 		try {
 			terminal().requireYes("Undo step " + step + "?", System.in);
 		}
 		catch (Failure ex) {
-			throw new Failure(ex.exitCode(),
-					"nothing was changed. To skip the question, name the step: roster config undo %s %s"
-						.formatted(this.application, step));
+			throw new Failure(ex.exitCode(), refusal);
 		}
 	}
 

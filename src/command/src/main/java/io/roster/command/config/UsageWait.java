@@ -47,6 +47,8 @@ public final class UsageWait {
 
 	private final Set<String> printedWarnings = new HashSet<>();
 
+	private long latestVersion;
+
 	public UsageWait(Terminal terminal, Api api, WriteOptions options) {
 		this.terminal = terminal;
 		this.api = api;
@@ -58,8 +60,11 @@ public final class UsageWait {
 	 * have responded to the edits or {@code --wait} has elapsed. Waits only 1.5 seconds
 	 * for instances whose usage is unknown. A failed request ends the wait, discards the
 	 * results, and is recorded for {@link #report}. An interrupt also ends the wait.
+	 * @param latestVersion the latest version of the edits. All masks look the same, so
+	 * only a later version shows that somebody else has changed a secret
 	 */
-	public void await(List<ConfigEdit> edits) {
+	public void await(List<ConfigEdit> edits, long latestVersion) {
+		this.latestVersion = latestVersion;
 		long began = System.nanoTime();
 		try {
 			readUsages(edits);
@@ -106,13 +111,19 @@ public final class UsageWait {
 			else {
 				usage = application.getObject("deleted", new JsonObject()).getObject(edit.key());
 			}
-			if (!Objects.equals(storedValue, edit.value())) {
+			boolean isLaterSecret = property != null && property.getBoolean("masked")
+					&& versionOf(property) > this.latestVersion;
+			if (isLaterSecret || !Objects.equals(storedValue, edit.value())) {
 				this.unknownReasons.add("somebody else has changed %s since.".formatted(edit.key()));
 			}
 			else if (usage != null) {
 				this.usages.put(edit, new ValueUsage(usage));
 			}
 		}
+	}
+
+	static long versionOf(JsonObject json) {
+		return Long.parseLong(json.getString("version", "0"));
 	}
 
 	/**

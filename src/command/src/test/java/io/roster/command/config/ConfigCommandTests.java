@@ -28,7 +28,7 @@ class ConfigCommandTests {
 	@BeforeEach
 	void prepare() {
 		this.server.answer("GET /config/bikesvc", "{'properties':{'price':{'value':'3','version':'7','by':'ann'}}}");
-		this.server.answer("PUT /config/bikesvc/price", "{'version':'8'}");
+		this.server.answer("PUT /config/bikesvc/price", "{'value':'4','version':'8'}");
 	}
 
 	@Test
@@ -52,7 +52,7 @@ class ConfigCommandTests {
 	@Test
 	void aNewPropertyIsWrittenOnlyIfItStillDoesNotExist() {
 		this.server.answer("GET /config/new", "{'properties':{}}");
-		this.server.answer("PUT /config/new/price", 201, "{}");
+		this.server.answer("PUT /config/new/price", 201, "{'value':'4'}");
 		assertThat(this.server.run("config", "set", "new", "price", "4").lines()).containsExactly("+ price=4",
 				"Written.");
 		assertThat(this.server.lastChange().header("If-None-Match")).containsExactly("*");
@@ -77,7 +77,8 @@ class ConfigCommandTests {
 	@CsvSource({ "@prices.yml, true", "-, true", "@daily, false", "a@b, false" })
 	void aValueThatLooksLikeAFileGetsAHint(String value, boolean hasHint) {
 		Run run = this.server.run("config", "set", "bikesvc", "price", value);
-		assertThat(run.lines()).contains("+ price=" + value, "Written.");
+		assertThat(run.lines()).contains("Written.");
+		assertThat(run.err()).doesNotContain("prices.yml");
 		assertThat(run.err().contains("roster config import")).isEqualTo(hasHint);
 	}
 
@@ -96,17 +97,39 @@ class ConfigCommandTests {
 		assertThat(run.code()).isEqualTo(code);
 	}
 
-	@ParameterizedTest
-	@CsvSource({ "db.password, s3cret, true", "a.clientSecret, s3cret, true", "a.api-keys[0], s3cret, true",
-			"db.password, ${DB_PASSWORD:s3cret}, true", "db.password, ${DB_PASSWORD}, false",
-			"db.password, ${A:${B:}}, false", "db.password, {cipher}00ff, false", "db.password, '', false",
-			"a.token-uri, /token, false", "a.max-tokens, 100, false", "cors.allow-credentials, true, false",
-			"ssl.private-key, file:key.pem, false" })
-	void aPlainPasswordGetsAWarning(String key, String value, boolean hasWarning) {
-		Run run = this.server.run("config", "set", "bikesvc", key, value, "--dry-run");
-		assertThat(run.code()).isZero();
-		assertThat(run.err().contains("looks like a password")).isEqualTo(hasWarning);
-		assertThat(run.err()).doesNotContain("s3cret");
+	@Test
+	void onlyAnOperatorGetsOrExportsASecret() {
+		this.server.answer("GET /config", "{'applications':[{'name':'db'}]}");
+		this.server.answer("GET /config/db",
+				"{'properties':{'password':{'value':'******','masked':true},'pool':{'value':'5'}}}");
+		this.server.answerWithSecrets("GET /config/db", 403, "{}");
+		this.server.run("config", "get", "db", "password").assertFailed(1, "only an operator may read");
+		assertThat(this.server.run("config", "get", "db", "pool").lines()).containsExactly("5");
+		Run export = this.server.run("config", "export", "db");
+		export.assertFailed(0, "in place of the secrets of db");
+		assertThat(export.out()).contains("******");
+
+		this.server.answerWithSecrets("GET /config/db", 200, "{'properties':{'password':{'value':'s3cret'}}}");
+		assertThat(this.server.run("config", "get", "db", "password").lines()).containsExactly("s3cret");
+		assertThat(this.server.run("config", "export", "db").out()).contains("s3cret");
+		assertThat(this.server.run("config", "get", "db", "--json").out()).doesNotContain("s3cret");
+		assertThat(this.server.run("config", "get", "db", "--json", "--show-secrets").out()).contains("s3cret");
+	}
+
+	@Test
+	void requireUseFailsIfASecretWasOverwritten() {
+		this.server.answer("GET /config/db", "{'properties':{'password':{'value':'******','masked':true,'version':'9',"
+				+ "'usage':{'instances':1,'states':[{'state':'IN_USE','count':1}]}}}}");
+		this.server.answer("PUT /config/db/password", "{'value':'******','version':'8'}");
+		this.server.run("config", "set", "db", "password", "a", "--require-use").assertFailed(75, "somebody else");
+		this.server.answer("PUT /config/db/password", "{'value':'******','version':'9'}");
+		assertThat(this.server.run("config", "set", "db", "password", "a", "--require-use").code()).isZero();
+	}
+
+	@Test
+	void aDryRunMasksAValueThatTheServerHasNotJudged() {
+		assertThat(this.server.run("config", "set", "bikesvc", "price", "s3cret", "--dry-run").lines())
+			.contains("+ price=******");
 	}
 
 	@Test
@@ -145,9 +168,10 @@ class ConfigCommandTests {
 
 	@Test
 	void aDryRunWritesNothing() throws Exception {
+		this.server.answer("POST /config/bikesvc/file/diff", "{'changes':[{'key':'price','value':'4'}]}");
 		assertThat(this.server.run("config", "set", "bikesvc", "price", "4", "--dry-run", "--json").json())
 			.isEqualTo(Map.of("before", "3", "after", "4", "dryRun", true));
-		assertThat(this.server.calls()).containsExactly("GET /config/bikesvc");
+		assertThat(this.server.calls()).containsExactly("GET /config/bikesvc", "POST /config/bikesvc/file/diff");
 	}
 
 	@Test
@@ -190,6 +214,7 @@ class ConfigCommandTests {
 
 	@Test
 	void revertWritesThePreviousVersion() throws Exception {
+		this.server.answer("PUT /config/bikesvc/price", "{'value':'2'}");
 		this.server.answer("GET /config/bikesvc/price/versions",
 				"{'versions':[{'version':'7','value':'3'},{'version':'5','value':'2'}]}");
 		assertThat(this.server.run("config", "revert", "bikesvc", "price").lines()).contains("+ price=2");

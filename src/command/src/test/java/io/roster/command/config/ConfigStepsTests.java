@@ -126,11 +126,9 @@ class ConfigStepsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "MOST, deletes 1 of the 1 values of shop", "UNDO, is itself an undo",
-			"ROLLBACK, is itself a rollback" })
-	void aRiskyUndoAsksAtATerminalAndWarnsElsewhere(String risk, String warning) {
-		String preview = risk.equals("MOST") ? DELETES_MOST
-				: PREVIEW.replace("'by'", "'reversal':{'kind':'" + risk + "','step':'5'},'by'");
+	@CsvSource({ "UNDO, is itself an undo", "ROLLBACK, is itself a rollback" })
+	void theUndoOfAReversalAsksAtATerminalAndWarnsElsewhere(String risk, String warning) {
+		String preview = PREVIEW.replace("'by'", "'reversal':{'kind':'" + risk + "','step':'5'},'by'");
 		this.server.answer("GET /config/shop/history/undo", preview);
 		this.server.answer("GET /config/shop/history/undo?version=7", preview);
 		atTerminal("no", "config", "undo", "shop").assertFailed(1, warning, "roster config undo shop 7");
@@ -145,13 +143,26 @@ class ConfigStepsTests {
 	}
 
 	@Test
+	void anUndoDeletesMostValuesOnlyWithForceOrAYes() {
+		this.server.answer("GET /config/shop/history/undo", DELETES_MOST);
+		this.server.answer("GET /config/shop/history/undo?version=7", DELETES_MOST);
+		this.server.run("config", "undo", "shop").assertFailed(1, "1 of the 1 values of shop", "--force");
+		this.server.run("config", "undo", "shop", "7").assertFailed(1, "--force");
+		atTerminal("no", "config", "undo", "shop", "7").assertFailed(1, "Undo step 7?", "--force");
+		this.server.run("config", "undo", "shop", "--dry-run").assertFailed(0, "deletes 1 of the 1 values");
+		assertThat(this.server.calls()).doesNotContain(UNDO);
+
+		assertThat(atTerminal("yes", "config", "undo", "shop").out()).contains("Written.");
+		assertThat(this.server.run("config", "undo", "shop", "--force").lines()).contains("Written.");
+	}
+
+	@Test
 	void aScriptThatWasStartedAtATerminalIsNotAsked() {
 		this.server.answer("GET /config/shop/history/undo", DELETES_MOST);
-		atTerminal("no", "config", "undo", "shop", "--json");
-		assertThat(this.server.calls()).contains(UNDO);
+		atTerminal("yes", "config", "undo", "shop", "--json").assertFailed(1, "--force");
 		System.setProperty("roster.input-redirected", "true");
 		try {
-			assertThat(atTerminal("billing", "config", "undo", "shop").out()).contains("Written.");
+			atTerminal("yes", "config", "undo", "shop").assertFailed(1, "--force");
 		}
 		finally {
 			System.clearProperty("roster.input-redirected");

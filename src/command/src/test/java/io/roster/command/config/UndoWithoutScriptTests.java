@@ -55,7 +55,7 @@ class UndoWithoutScriptTests {
 		}
 		String text = Files.readString(output);
 		assertThat(text.contains("Undo step 7?")).as(text).isEqualTo(asks);
-		assertThat(this.server.calls().contains("POST /config/shop/history/undo")).as(text).isEqualTo(!asks);
+		assertThat(this.server.calls()).as(text).doesNotContain("POST /config/shop/history/undo");
 	}
 
 }
