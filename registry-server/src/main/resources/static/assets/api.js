@@ -21,10 +21,30 @@ export class ApiError extends Error {
   }
 }
 
+/** The headers that override what the user has chosen about secrets. */
+export const WITH_SECRETS = { 'Roster-Secrets': 'show' };
+export const WITH_MASKS = { 'Roster-Secrets': 'mask' };
+
+const currentPage = () => location.hash.split('?')[0];
+
+/** The page on which the user has asked for secrets, or null. */
+let pageWithSecrets = null;
+
+/** Whether requests ask for secrets instead of masks. The choice ends when the user leaves the page. */
+export const secrets = {
+  areShown: () => pageWithSecrets === currentPage(),
+  setShown: (isShown) => {
+    pageWithSecrets = isShown ? currentPage() : null;
+  },
+};
+
+addEventListener('hashchange', () => secrets.setShown(secrets.areShown()));
+
 /** The credentials of this tab. The browser discards them when the tab is closed. */
 export const credentials = {
   get: () => sessionStorage.getItem(TOKEN_KEY),
   set: (token, signOut = '') => {
+    secrets.setShown(false);
     sessionStorage.setItem(TOKEN_KEY, token);
     sessionStorage.setItem(SIGN_OUT_URL_KEY, signOut);
     sessionStorage.removeItem(RENEWAL_KEY);
@@ -39,6 +59,7 @@ export const credentials = {
   },
   /** Deletes the credentials. Returns the issuer's sign-out URL if the user signed in there. */
   clear: () => {
+    secrets.setShown(false);
     const signOut = sessionStorage.getItem(SIGN_OUT_URL_KEY);
     sessionStorage.removeItem(TOKEN_KEY);
     sessionStorage.removeItem(SIGN_OUT_URL_KEY);
@@ -135,7 +156,7 @@ export async function sendRequest(
   const token = anonymous ? null : credentials.get();
   let response;
   try {
-    const defaultHeaders = {};
+    const defaultHeaders = { ...(secrets.areShown() ? WITH_SECRETS : WITH_MASKS) };
     if (token) {
       defaultHeaders.Authorization = 'Bearer ' + token;
     }

@@ -1,7 +1,7 @@
 // Server-sent events, read with fetch() because EventSource cannot send credentials. Follows
 // https://html.spec.whatwg.org/multipage/server-sent-events.html, section 9.2.6.
 
-import { sendRequest } from './api.js';
+import { WITH_MASKS, sendRequest } from './api.js';
 
 /** The heartbeat interval to assume if the server does not announce one. */
 const DEFAULT_HEARTBEAT_MS = 5_000;
@@ -42,7 +42,7 @@ export function subscribe(path, onEvent, onStatus = () => {}) {
     const startedAt = Date.now();
     let error = null;
     try {
-      const headers = { Accept: 'text/event-stream' };
+      const headers = { Accept: 'text/event-stream', ...WITH_MASKS };
       if (lastId) {
         headers['Last-Event-ID'] = lastId;
       }

@@ -3,11 +3,12 @@
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
-import { callApi, apiPath } from '../api.js';
+import { WITH_SECRETS, callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField, restoreLineEndings } from '../dialog.js';
 import { redraw } from '../store.js';
 import { navigateTo } from '../router.js';
 import { renderDiff } from '../shared/diff.js';
+import { hasMasks } from '../shared/secrets.js';
 import { principalName } from '../shared/author.js';
 import { breakable } from './breakable.js';
 import { findGaps, missingElements } from './lists.js';
@@ -72,8 +73,9 @@ export function askEdit(application, key, property, onChanged) {
     confirm: t('config.edit.confirm'),
     content: () => {
       const conflictNote = edit.now === undefined ? nothing : renderConflict(edit);
+      const maskNote = property.masked ? html`<p class="soft">${t('secrets.kept')}</p>` : nothing;
       return html`<p>${describeEdit(application, key, edit)}</p>
-        ${renderValueField(property.value)}${renderReasonField()}${conflictNote}`;
+        ${renderValueField(property.value)}${maskNote}${renderReasonField()}${conflictNote}`;
     },
     action: ({ value, reason }) =>
       write(edit, { value: restoreLineEndings(value, property.value), reason }, onChanged),
@@ -115,7 +117,7 @@ function renderConflict(edit) {
   };
   return html`<section class="note warn" role="alert">
     <strong>${describeConflict(now)}</strong>
-    ${now ? renderDiff(base?.value ?? '', now.value) : nothing}
+    ${now ? renderDiff(base?.value ?? '', now.value, now.masked) : nothing}
     <button type="button" class="quiet" @click=${acceptAsBase}>${t('config.goon')}</button>
   </section>`;
 }
@@ -158,19 +160,30 @@ export function askRemove({ application, properties }, key, onChanged) {
   });
 }
 
+/** Returns the real value of an old version. Its mask would leave the current secret in place. */
+async function loadSecret(application, key, { version }) {
+  const path = propertyPath(application, key) + '/versions';
+  const { versions } = await callApi('GET', path, { headers: WITH_SECRETS });
+  const found = versions.find((entry) => entry.version === version);
+  if (!found) {
+    throw new Error(t('config.back.gone'));
+  }
+  return found.value;
+}
+
 /** Asks for confirmation, and then writes an old value over the current one. */
 export function askRollBack(application, key, old, current, onChanged) {
   openDialog({
     title: t('config.back.title', { key }),
     text: t('config.back.text', { at: formatTime(old.at) }),
     confirm: t('config.back.confirm'),
-    content: () => html`${renderDiff(current?.value ?? '', old.value)}${renderReasonField()}`,
+    content: () =>
+      html`${renderDiff(current?.value ?? '', old.value, hasMasks([current, old]))}
+      ${renderReasonField()}`,
     action: async ({ reason }) => {
       const headers = current?.value != null ? ifMatch(current.version) : IF_ABSENT;
-      await callApi('PUT', propertyPath(application, key), {
-        body: { value: old.value, reason },
-        headers,
-      });
+      const value = old.masked ? await loadSecret(application, key, old) : old.value;
+      await callApi('PUT', propertyPath(application, key), { body: { value, reason }, headers });
       onChanged();
     },
   });

@@ -2,7 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
-import { callApi, apiPath } from '../api.js';
+import { callApi, apiPath, secrets } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, navigateTo, replaceRoute } from '../router.js';
 import { hasRole } from '../session.js';
@@ -34,6 +34,8 @@ let steps = null;
 let searchText = '';
 /** The search that the loaded applications answer. */
 let answeredSearch = '';
+/** Whether the loaded values have their secrets instead of masks. */
+let hasSecrets = false;
 let error = null;
 let pollTimer = null;
 let reloadTimer = null;
@@ -47,6 +49,7 @@ async function load() {
   const requestId = ++latestRequestId;
   const [application, key] = state.route.parts;
   const search = searchText.trim();
+  const withSecrets = secrets.areShown();
   const keyChanged = versions?.key !== key;
   try {
     const answers = await Promise.all([
@@ -59,6 +62,7 @@ async function load() {
     }
     [applications, versions, steps] = answers;
     selectedConfig = applications.selected ?? null;
+    hasSecrets = withSecrets;
     answeredSearch = search;
     error = null;
     const showsAll = state.route.view === 'config' && !application && !searchText;
@@ -276,10 +280,11 @@ function renderCards(route) {
 }
 
 export function view(route) {
+  const isReady = applications && (!hasSecrets || secrets.areShown());
   const isStale = (selectedConfig ?? applications)?.stale;
   return html`<h1>${t('view.config')}</h1>
     <p class="soft">${t('config.about')}</p>
     ${renderAnonymousNote()}
     ${isStale ? html`<p class="note warn" role="status">${t('config.stale')}</p>` : nothing}
-    ${error ? renderError(error) : nothing} ${applications ? renderCards(route) : nothing}`;
+    ${error ? renderError(error) : nothing} ${isReady ? renderCards(route) : nothing}`;
 }

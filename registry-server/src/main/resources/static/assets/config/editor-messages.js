@@ -17,6 +17,8 @@ addMessages({
       'and paste its values into the text of the profile, without the condition.',
     'editor.profile.open': 'Edit the text of the profile {profile}',
     'editor.twice': 'Lines {first} and {line} both set {key}. Remove one of them.',
+    'editor.masked.list': 'The list {list} has masks, which do not move with their elements. ' +
+      'Cancel, choose Show secrets, and edit the text again.',
     'editor.comments': 'Comments and the order of the lines are not stored.',
     'editor.gap.close': 'Close the {count|gap|gaps}',
     'editor.gap.closed': 'The elements are renumbered. Check the new difference below.',
@@ -53,6 +55,7 @@ addMessages({
       '请移除该文档，去掉激活条件后将其中的值粘贴到该环境的文本中。',
     'editor.profile.open': '编辑环境 {profile} 的文本',
     'editor.twice': '第 {first} 行和第 {line} 行都设置了 {key}。请移除其中一行。',
+    'editor.masked.list': '列表 {list} 含有掩码，掩码不会随元素移动。请取消，选择“显示机密”，然后重新编辑文本。',
     'editor.comments': '注释和各行的顺序不会被保存。',
     'editor.gap.close': '消除空缺',
     'editor.gap.closed': '列表元素已重新编号。请检查下方新的差异。',

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
-import { callApi, apiPath } from '../api.js';
+import { WITH_MASKS, WITH_SECRETS, callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField } from '../dialog.js';
 import { redraw } from '../store.js';
 import { renderDiffLines } from '../shared/diff.js';
@@ -19,6 +19,8 @@ const NO_VERSION = '0';
 const EFFECTS = ['conflict', 'deleted', 'changed', 'added'];
 
 const MAX_NAMED_KEYS = 10;
+
+const LIST_INDEX = /\[\d+]/;
 
 function effectOf(before, value, isChangedMeanwhile) {
   if (isChangedMeanwhile) {
@@ -47,7 +49,7 @@ function applyEdits(stored, originals, values) {
  * Returns the changes that turn the stored values into the result. What others have written since
  * the editor was opened either stays, or is marked as a conflict.
  */
-function compare({ opened, originals }, stored, result) {
+function compare({ opened, originals, properties }, stored, result, masks) {
   const changes = [];
   const keptKeys = [];
   const keys = new Set([...opened.keys(), ...originals.keys(), ...result.keys(), ...stored.keys()]);
@@ -55,10 +57,12 @@ function compare({ opened, originals }, stored, result) {
     const value = result.get(key);
     const current = stored.get(key);
     const before = current?.value;
-    const isChangedMeanwhile = before !== opened.get(key) || before !== originals.get(key);
+    const hasNewSecret = current?.masked && current.version !== properties[key]?.version;
+    const isChangedMeanwhile =
+      hasNewSecret || before !== opened.get(key) || before !== originals.get(key);
     if (value !== before) {
       const effect = effectOf(before, value, isChangedMeanwhile);
-      changes.push({ key, before, value, current, effect });
+      changes.push({ key, before, value, mask: masks.get(value), current, effect });
     } else if (isChangedMeanwhile) {
       keptKeys.push(key);
     }
@@ -69,24 +73,43 @@ function compare({ opened, originals }, stored, result) {
 }
 
 /**
+ * Rejects edits that may have moved the elements of a list with several masks. Masks look the same,
+ * so each secret would stay at its old index.
+ */
+function requireMasksInPlace(stored, result) {
+  const elements = [...stored].filter(([key]) => LIST_INDEX.test(key));
+  for (const [list, members] of Map.groupBy(elements, ([key]) => key.split(LIST_INDEX)[0])) {
+    const masked = members.filter(([, property]) => property.masked);
+    const isKept = ([key, { value }]) => result.get(key) === value;
+    const changed = members.filter((member) => !member[1].masked && !isKept(member));
+    const mayHaveMoved = changed.length > 1 || members.some(([key]) => !result.has(key));
+    if (masked.length > 1 && masked.some(isKept) && mayHaveMoved) {
+      throw new Error(t('editor.masked.list', { list }));
+    }
+  }
+}
+
+/**
  * Returns the changes of a draft, with the notes about them. If the changes leave gaps in lists,
  * the review has missingKeys, and withoutGaps is the review of the renumbered lists.
  */
 export async function reviewDraft(draft) {
-  const { application, originals, originalText, text } = draft;
+  const { application, originals, originalText, text, showsSecrets } = draft;
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const untouched = { values: originals, warnings: [], hasComments: false };
-  const { values, ...notes } =
-    text === originalText ? untouched : await parseText(application, text, signal);
-  const { properties } = await callApi('GET', apiPath`config/${application}`, { signal });
+  const untouched = { values: originals, masks: new Map(), warnings: [], hasComments: false };
+  const { values, masks, ...notes } =
+    text === originalText ? untouched : await parseText(application, text, signal, showsSecrets);
+  const headers = showsSecrets ? WITH_SECRETS : WITH_MASKS;
+  const { properties } = await callApi('GET', apiPath`config/${application}`, { signal, headers });
   const stored = new Map(Object.entries(properties));
   const result = applyEdits(stored, originals, values);
-  const review = { ...notes, ...compare(draft, stored, result) };
+  requireMasksInPlace(stored, result);
+  const review = { ...notes, ...compare(draft, stored, result, masks) };
   const gaps = findGaps(stored.keys(), result.keys());
   if (gaps.size === 0) {
     return review;
   }
-  const renumbered = compare(draft, stored, closeGaps(result, gaps));
+  const renumbered = compare(draft, stored, closeGaps(result, gaps), masks);
   const withoutGaps = { ...notes, ...renumbered, isRenumbered: true };
   return { ...review, missingKeys: missingElements(gaps), withoutGaps };
 }
@@ -101,11 +124,11 @@ function describeConflict(current) {
 }
 
 function renderChange(change) {
-  const { before, value, current, effect } = change;
+  const { before, value, mask, current, effect } = change;
   const conflict = effect === 'conflict' ? html`<p>${describeConflict(current)}</p>` : nothing;
   return html`<li>
     <div>${renderStepKey(change)}${conflict}</div>
-    <div class="diff code">${renderDiffLines(before, value)}</div>
+    <div class="diff code">${renderDiffLines(before, mask ?? value, mask !== undefined)}</div>
   </li>`;
 }
 

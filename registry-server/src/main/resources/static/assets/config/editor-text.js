@@ -1,6 +1,6 @@
 // Converts between an application's values and the editor's text. The server parses the text.
 
-import { callApi, apiPath } from '../api.js';
+import { WITH_MASKS, WITH_SECRETS, callApi, apiPath } from '../api.js';
 import { t } from '../i18n.js';
 
 const ESCAPES = { '\\': '\\\\', '\n': '\\n', '\r': '\\r', '\t': '\\t' };
@@ -50,18 +50,20 @@ function lineOfProfile(text) {
   return text.slice(0, Math.max(text.search(PROFILE_CONDITION), 0)).split('\n').length;
 }
 
-async function compareText(application, text, signal) {
+async function compareText(application, text, options) {
   const path = apiPath`config/${application}/file/diff?checkProperties=true`;
   const body = { text };
   try {
-    const { changes, unchanged, warnings = [], format } = await callApi('POST', path, { body, signal });
+    const answer = await callApi('POST', path, { body, ...options });
+    const { changes, unchanged, warnings = [], format } = answer;
     const lines = [...changes, ...unchanged].filter(({ value }) => value !== undefined);
-    return { lines, warnings, format };
+    const maskedChanges = changes.filter(({ value, masked }) => masked && value !== undefined);
+    return { lines, maskedChanges, warnings, format };
   } catch (error) {
     const { field, cause, line, firstLine, key } = error.problem ?? {};
     if (field === 'profile' && application.includes(',')) {
       // Only the comparison with the whole application names the profiles of the text.
-      const whole = await compareText(application.split(',')[0], text, signal);
+      const whole = await compareText(application.split(',')[0], text, options);
       if (whole.lines.some(({ profile }) => profile)) {
         return whole;
       }
@@ -79,20 +81,38 @@ function hasYamlComments(text, values) {
   return (text.match(YAML_COMMENT) ?? []).some((comment) => !allValues.includes(comment.trim()));
 }
 
+/** Gives the changed lines their real values, and returns the mask for each of these values. */
+async function unmask(changes, values, application, text, signal) {
+  const masks = new Map();
+  if (changes.length > 0) {
+    const { lines } = await compareText(application, text, { signal, headers: WITH_SECRETS });
+    for (const { key, value: mask } of changes) {
+      const { value } = lines.find((line) => line.key === key);
+      values.set(key, value);
+      masks.set(value, mask);
+    }
+  }
+  return masks;
+}
+
 /**
- * Returns {values, warnings, hasComments} for a properties or YAML text. The values are a map, and
- * the warnings are the server's. Rejects documents for profiles, with their names in the error's
+ * Returns {values, masks, warnings, hasComments} for a properties or YAML text. The values are a
+ * map. Unless showsSecrets is set, a stored secret is masked in it, and masks has the text to
+ * display for each new one.
+ * The warnings are the server's. Rejects documents for profiles, with their names in the error's
  * property profiles. An error has the property line, if the line is known.
  */
-export async function parseText(application, text, signal) {
-  const { lines, warnings, format } = await compareText(application, text, signal);
+export async function parseText(application, text, signal, showsSecrets = false) {
+  const options = { signal, headers: showsSecrets ? WITH_SECRETS : WITH_MASKS };
+  const { lines, maskedChanges, warnings, format } = await compareText(application, text, options);
   const profiles = new Set(lines.map(({ profile }) => profile).filter(Boolean));
   if (profiles.size > 0) {
     const error = errorInLine('editor.profile', lineOfProfile(text));
     throw Object.assign(error, { profiles: [...profiles] });
   }
   const values = new Map(lines.map(({ key, value }) => [key, value]));
+  const masks = await unmask(maskedChanges, values, application, text, signal);
   const hasComments =
     format === 'PROPERTIES' ? PROPERTIES_COMMENT.test(text) : hasYamlComments(text, values);
-  return { values, warnings, hasComments };
+  return { values, masks, warnings, hasComments };
 }

@@ -2,9 +2,11 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
+import { secrets } from '../api.js';
 import { openDialog, renderError } from '../dialog.js';
 import { redraw } from '../store.js';
 import { hasRole } from '../session.js';
+import { hasMasks } from '../shared/secrets.js';
 import { byKey } from './changes.js';
 import { askWrite, nameKeys, renderEmptyReview, reviewDraft } from './editor-review.js';
 import { fitsIntoText, toText } from './editor-text.js';
@@ -82,9 +84,12 @@ function followStoredValues(draft, properties) {
     patchText(area, text);
   }
   const originals = new Map(shown.map(({ key, value }) => [key, value]));
+  const showsSecrets = secrets.areShown() && !hasMasks(Object.values(properties));
   Object.assign(draft, {
     properties,
-    opened: draft.opened ?? originals,
+    showsSecrets,
+    // Masks cannot be compared with secrets.
+    opened: showsSecrets === draft.showsSecrets ? draft.opened : originals,
     originals,
     omittedKeys: Object.keys(properties).filter((key) => !fitsIntoText(key)),
     originalText: text,
@@ -175,10 +180,12 @@ function renderProfileLinks({ application, error }, linkTo) {
 function renderDraft(draft, onChanged, linkTo) {
   const { application, omittedKeys, text, busy, error, emptyReview } = draft;
   const omitted = html`<p class="note">${t('editor.omitted', { keys: nameKeys(omittedKeys) })}</p>`;
+  const maskNote = html`<p class="soft">${t('secrets.kept')}</p>`;
   const onInput = ({ target }) =>
     Object.assign(draft, { text: target.value, isTouched: true, emptyReview: null });
   return html`<div class="editor">
     <p id="editor-hint" class="soft">${t('editor.hint')}</p>
+    ${hasMasks(Object.values(draft.properties)) ? maskNote : nothing}
     ${omittedKeys.length > 0 ? omitted : nothing}
     <textarea
       id="editor-text"

@@ -2,11 +2,12 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
-import { callApi, apiPath } from '../api.js';
+import { callApi, apiPath, secrets } from '../api.js';
 import { redraw, state } from '../store.js';
 import { hasRole } from '../session.js';
 import { link, navigateTo } from '../router.js';
 import { renderDiff } from '../shared/diff.js';
+import { hasMasks, renderSecretsButton } from '../shared/secrets.js';
 import { breakable } from './breakable.js';
 import { askRollBack, byKey, renderStepKey, writerName } from './changes.js';
 import {
@@ -92,13 +93,16 @@ function renderDifference(versions, to, from, show) {
   );
   const toSelect = renderVersionSelect('to', to, versions, (version) => show({ to: version }));
   return html`<div class="compare">${fromSelect}${toSelect}</div>
-    ${renderDiff(from.value ?? '', to.value ?? '')}`;
+    ${renderDiff(from.value ?? '', to.value ?? '', from !== to && hasMasks([from, to]))}`;
 }
 
 export function renderHistory({ application, key, versions }, query, onChanged) {
   const current = versions.find((entry) => entry.current);
   return html`<section class="card" id="versions">
-      <h2><code>${key}</code></h2>
+      <div class="title">
+        <h2><code>${key}</code></h2>
+        ${renderSecretsButton(versions, onChanged)}
+      </div>
       <div class="scroll" tabindex="0" role="region" aria-label=${t('config.history')}>
         <table class="properties stack">
           <thead>
@@ -158,7 +162,9 @@ export function loadSteps(name) {
 }
 
 function currentAttempt() {
-  return stepsState.attempt?.route === state.route ? stepsState.attempt : null;
+  const { attempt } = stepsState;
+  const isHidden = attempt?.hasSecrets && !secrets.areShown();
+  return attempt?.route === state.route && !isHidden ? attempt : null;
 }
 
 /** Runs an action on a step. Its failure is shown below the step. */
@@ -206,7 +212,12 @@ function toggleDiff(application, version) {
     redraw();
     return;
   }
+  loadDiff(application, version);
+}
+
+function loadDiff(application, version) {
   attemptAction('diff', version, async (attempt) => {
+    attempt.hasSecrets = secrets.areShown();
     attempt.diff = await callApi('GET', apiPath`config/${application}/history/steps/${version}`);
   });
 }
@@ -300,14 +311,19 @@ function renderBeforeButton(application, version, onChanged) {
   </button>`;
 }
 
-function renderResult(application, { action, problem, offer, diff }, onChanged) {
+function renderResult(application, { action, version, problem, offer, diff }, onChanged) {
   const renderProblem = () =>
     html`<p class="note bad" role="alert">
       <strong>${t(`config.${kindOf(action)}.refused`)}</strong> ${problem()}
       ${offer ? renderBeforeButton(application, offer, onChanged) : nothing}
     </p>`;
+  const reload = () => {
+    loadDiff(application, version);
+    onChanged();
+  };
+  const renderChanges = () => html`${renderStepDiff(diff)}${renderSecretsButton(diff.changes, reload)}`;
   return html`<tr>
-    <td colspan="5" id="step-result">${diff ? renderStepDiff(diff) : renderProblem()}</td>
+    <td colspan="5" id="step-result">${diff ? renderChanges() : renderProblem()}</td>
   </tr>`;
 }
 

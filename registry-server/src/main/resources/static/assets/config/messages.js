@@ -77,6 +77,7 @@ addMessages({
     'config.back.title': 'Roll back {key}?',
     'config.back.text': 'Writes the value of {at} as a new version. Running applications get the ' +
       'value at once.',
+    'config.back.gone': 'The history no longer has this version.',
     'config.back.confirm': 'Roll back',
     'config.gone': 'deleted',
     'config.current': 'current',
@@ -232,6 +233,7 @@ addMessages({
     'config.gap.advice': '请改用“以文本编辑”移除该行，在那里可以消除空缺。',
     'config.back.title': '回滚 {key}？',
     'config.back.text': '将 {at} 的值写入为新版本。运行中的应用会立即收到。',
+    'config.back.gone': '历史记录中已没有此版本。',
     'config.back.confirm': '回滚',
     'config.gone': '已删除',
     'config.current': '当前',

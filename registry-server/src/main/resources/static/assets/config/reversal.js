@@ -51,7 +51,7 @@ function renderChange(change) {
   return html`<li>
     <div>${renderStepKey(change)} ${change.beforeKnown === false ? unknown : nothing}</div>
     <div class="diff code">
-      ${hasLines ? renderDiffLines(change.before, change.value) : t('config.gone')}
+      ${hasLines ? renderDiffLines(change.before, change.value, change.masked) : t('config.gone')}
     </div>
   </li>`;
 }

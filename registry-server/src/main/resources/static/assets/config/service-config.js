@@ -3,7 +3,7 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
-import { callApi, apiPath } from '../api.js';
+import { callApi, apiPath, secrets } from '../api.js';
 import { redraw } from '../store.js';
 import { link } from '../router.js';
 import { renderError } from '../dialog.js';
@@ -22,6 +22,8 @@ const RELOAD_DELAY_MS = 200;
 let wanted = null;
 let answer = null;
 let steps = null;
+/** Whether the answer has its secrets instead of masks. */
+let hasSecrets = false;
 let error = null;
 let pollTimer = null;
 let reloadTimer = null;
@@ -36,18 +38,19 @@ async function load() {
   }
   const requestId = ++latestRequestId;
   const { name, showsSteps } = wanted;
-  let answers = [answer, steps];
+  let answers = [answer, steps, hasSecrets];
   let failure = null;
   try {
     answers = await Promise.all([
       callApi('GET', name ? apiPath`config?selected=${name}` : 'config'),
       showsSteps ? loadSteps(name) : null,
+      secrets.areShown(),
     ]);
   } catch (caught) {
     failure = caught;
   }
   if (requestId === latestRequestId) {
-    [answer, steps] = answers;
+    [answer, steps, hasSecrets] = answers;
     error = failure;
     redraw();
   }
@@ -100,7 +103,8 @@ export function summarize(service) {
 }
 
 function renderCard(service) {
-  if (!wanted?.name || answer?.selected?.application !== wanted.name) {
+  const isHidden = hasSecrets && !secrets.areShown();
+  if (!wanted?.name || answer?.selected?.application !== wanted.name || isHidden) {
     return error ? nothing : html`<p class="empty reading">${t('overview.unknown')}</p>`;
   }
   const linkTo = (name, showsSteps) => {

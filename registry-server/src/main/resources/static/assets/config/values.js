@@ -5,6 +5,7 @@ import { t, formatTime } from '../i18n.js';
 import { redraw } from '../store.js';
 import { link } from '../router.js';
 import { hasRole } from '../session.js';
+import { renderSecretsButton } from '../shared/secrets.js';
 import { breakable } from './breakable.js';
 import { askEdit, askRemove, byKey } from './changes.js';
 import { isEditing, renderEditor, renderEditorButton, renderWrittenStep } from './editor.js';
@@ -66,7 +67,7 @@ function renderStateOption(state, all) {
   </option>`;
 }
 
-function renderFilters(config, all, found) {
+function renderFilters(config, all, found, onChanged) {
   return html`<div class="filters">
     <label>
       ${t('config.filter')}
@@ -87,7 +88,7 @@ function renderFilters(config, all, found) {
       </select>
     </label>
     <p class="soft" role="status">${t('config.found', { found: found.length, all: all.length })}</p>
-    ${renderEditorButton(config)}
+    ${renderSecretsButton(all, onChanged)} ${renderEditorButton(config)}
   </div>`;
 }
 
@@ -227,7 +228,8 @@ function renderStoredValues(config, onChanged) {
       ${renderEditorButton(config)}`;
   }
   const found = all.filter(matches).sort(problemsFirst);
-  return html`${renderFilters(config, all, found)} ${renderMatches(config, onChanged, found)}`;
+  return html`${renderFilters(config, all, found, onChanged)}
+  ${renderMatches(config, onChanged, found)}`;
 }
 
 function renderMatches(config, onChanged, found) {

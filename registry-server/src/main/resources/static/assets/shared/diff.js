@@ -9,12 +9,14 @@ addMessages({
     'diff.added': 'added',
     'diff.removed': 'removed',
     'diff.same': 'There is no difference.',
+    'diff.masked': 'The masks are the same, but the secrets behind them may differ.',
   },
   zh: {
     'diff.label': '差异',
     'diff.added': '新增',
     'diff.removed': '删除',
     'diff.same': '没有差异。',
+    'diff.masked': '掩码相同，但其背后的机密可能不同。',
   },
 });
 
@@ -102,17 +104,20 @@ const SCREEN_READER_KEYS = { '-': 'diff.removed', '+': 'diff.added' };
  * Renders the difference. Added and removed lines are marked by a sign and a word, not by colour
  * alone.
  */
-export function renderDiff(before, after) {
+export function renderDiff(before, after, isMasked = false) {
   if (before === after) {
-    return html`<p class="soft">${t('diff.same')}</p>`;
+    return html`<p class="soft">${t(isMasked ? 'diff.masked' : 'diff.same')}</p>`;
   }
   return html`<div class="diff code" role="group" aria-label=${t('diff.label')} tabindex="0">
     ${diffLines(before, after).map(renderLine)}
   </div>`;
 }
 
-/** Renders only the lines, for an element of the class diff. One of the texts may be absent. */
-export function renderDiffLines(before, after) {
+/**
+ * Renders only the lines of a change, for an element of the class diff. One of the texts may be
+ * absent. Equal texts with masks are shown as replaced, because their secrets differ.
+ */
+export function renderDiffLines(before, after, isMasked = false) {
   const wholeText = (sign, text) =>
     text.split('\n').map((line) => renderLine({ sign, text: line }));
   if (before == null) {
@@ -120,6 +125,9 @@ export function renderDiffLines(before, after) {
   }
   if (after == null) {
     return wholeText('-', before);
+  }
+  if (isMasked && before === after) {
+    return [...wholeText('-', before), ...wholeText('+', after)];
   }
   return diffLines(before, after).map(renderLine);
 }

@@ -2,13 +2,14 @@
 
 import { html, nothing } from '../lib.js';
 import { formatTime, t } from '../i18n.js';
-import { callApi } from '../api.js';
+import { callApi, secrets } from '../api.js';
 import { redraw } from '../store.js';
 import { subscribe } from '../live.js';
 import { hasRole } from '../session.js';
 import { renderError } from '../dialog.js';
 import { znodeLink, childPath, znodeName, loadZnode } from './branches.js';
 import { renderAuthor } from '../shared/author.js';
+import { renderSecretsButton } from '../shared/secrets.js';
 import { renderData } from './znode-data.js';
 import { askCreate, askDelete, askWrite } from './znode-changes.js';
 import { kindOf, protectionOf, renderStat } from './znode-stat.js';
@@ -50,7 +51,13 @@ export function deselect() {
 
 async function load(selection) {
   try {
-    selection.znode = await loadZnode(selection.path);
+    const withSecrets = secrets.areShown();
+    const znode = await loadZnode(selection.path);
+    if (withSecrets !== secrets.areShown()) {
+      scheduleReload(selection);
+      return;
+    }
+    selection.znode = znode;
     selection.error = null;
   } catch (error) {
     selection.error = error;
@@ -132,6 +139,8 @@ function renderTitleCard(path, znode) {
       ${renderButtons(path, znode, mayChange)}
     </div>
     ${renderKind(znode)} ${guard ? html`<p class="note">${t('guard.' + guard)}</p>` : nothing}
+    ${mayChange && znode?.masked ? html`<p class="soft">${t('secrets.first')}</p>` : nothing}
+    ${renderSecretsButton([znode], () => load(selected))}
   </section>`;
 }
 
@@ -151,7 +160,9 @@ function renderButtons(path, znode, mayChange) {
   if (znode && mayChange) {
     return html`<div class="buttons">
       ${renderCreateButton(path, znode)}
-      <button class="quiet" @click=${() => askWrite(znode)}>${t('tree.edit')}</button>
+      <button class="quiet" ?disabled=${znode.masked} @click=${() => askWrite(znode)}>
+        ${t('tree.edit')}
+      </button>
       ${renderDeleteButton(path, znode)}
     </div>`;
   }

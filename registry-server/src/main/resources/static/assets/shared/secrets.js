@@ -1,0 +1,45 @@
+// The button that lets an operator see secrets. The server decides what is secret, and masks it.
+
+import { html, nothing } from '../lib.js';
+import { addMessages, t } from '../i18n.js';
+import { secrets } from '../api.js';
+import { hasRole } from '../session.js';
+import { redraw } from '../store.js';
+
+addMessages({
+  en: {
+    'secrets.show': 'Show secrets',
+    'secrets.hide': 'Hide secrets',
+    'secrets.kept': '****** stands for a secret. If you leave the value as it is, the secret stays.',
+    'secrets.first': 'To edit this data, show its secrets first.',
+  },
+  zh: {
+    'secrets.show': '显示机密',
+    'secrets.hide': '隐藏机密',
+    'secrets.kept': '****** 代表机密。不改动该值，机密就保持不变。',
+    'secrets.first': '要编辑此数据，请先显示其中的机密。',
+  },
+});
+
+/** Returns whether the server has masked one of the objects. */
+export const hasMasks = (objects) => objects.some((object) => object?.masked);
+
+/**
+ * Renders the button that shows or hides secrets, if there is something to show or to hide.
+ * @param objects the server's objects that the page displays
+ * @param reload loads them again
+ */
+export function renderSecretsButton(objects, reload) {
+  const areShown = secrets.areShown();
+  if (!hasRole('operator') || !(areShown || hasMasks(objects))) {
+    return nothing;
+  }
+  const onClick = () => {
+    secrets.setShown(!areShown);
+    reload();
+    redraw();
+  };
+  return html`<button class="quiet" @click=${onClick}>
+    ${t(areShown ? 'secrets.hide' : 'secrets.show')}
+  </button>`;
+}
