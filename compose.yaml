@@ -9,6 +9,8 @@ x-member: &member
   depends_on:
     new-ensemble:
       condition: service_completed_successfully
+    members-login:
+      condition: service_completed_successfully
   environment: &member-environment
     ZOO_SERVERS: >-
       server.1=zookeeper-1:2888:3888;2181
@@ -20,9 +22,17 @@ x-member: &member
     ZOO_AUTOPURGE_SNAPRETAINCOUNT: "5"
     ZOO_ADMINSERVER_ENABLED: "false"
     # A member that is far behind gets a snapshot, because the leader's log on disk can have gaps (ZOOKEEPER-2846).
-    ZOO_CFG_EXTRA: snapshotSizeFactor=-1
+    # A follower tries a new leader's port five times. By default, it gives up after 0.4 s, too early for a busy machine.
+    # The members' login uses DIGEST-MD5, which ZooKeeper's FIPS mode disables.
+    ZOO_CFG_EXTRA: >-
+      snapshotSizeFactor=-1
+      leaderConnectDelayDuringRetryMs=1000
+      quorum.auth.enableSasl=true
+      quorum.auth.learnerRequireSasl=true
+      quorum.auth.serverRequireSasl=true
+      fips-mode=false
     # The transaction that ends a session lists all of its ephemeral znodes (ZOOKEEPER-4306).
-    SERVER_JVMFLAGS: -Dzookeeper.jute.maxbuffer.extrasize=33554432
+    SERVER_JVMFLAGS: -Dzookeeper.jute.maxbuffer.extrasize=33554432 -Djava.security.auth.login.config=/login/jaas.conf
     # A full disk ends the process, which would otherwise append to its log behind half a record, and lose these writes.
     # An empty member does not vote, and asks for the leader every 5 s: see new-ensemble.
     JDK_JAVA_OPTIONS: >-
@@ -85,6 +95,25 @@ services:
       - zookeeper-2:/members/2
       - zookeeper-3:/members/3
 
+  # Generates the password with which the members log in to each other, once.
+  members-login:
+    image: *zookeeper
+    working_dir: /login
+    entrypoint:
+      - bash
+      - -ec
+      - |
+        [[ ! -e jaas.conf ]] || exit 0
+        password=$$(od -An -N20 -tx1 /dev/urandom | tr -d ' \n')
+        module=org.apache.zookeeper.server.auth.DigestLoginModule
+        {
+          echo "QuorumServer { $$module required user_member=\"$$password\"; };"
+          echo "QuorumLearner { $$module required username=\"member\" password=\"$$password\"; };"
+        } >new.conf
+        mv new.conf jaas.conf
+    volumes:
+      - members-login:/login
+
   zookeeper-1:
     <<: *member
     environment:
@@ -92,6 +121,7 @@ services:
       ZOO_MY_ID: "1"
     volumes:
       - zookeeper-1:/data
+      - members-login:/login
 
   zookeeper-2:
     <<: *member
@@ -100,6 +130,7 @@ services:
       ZOO_MY_ID: "2"
     volumes:
       - zookeeper-2:/data
+      - members-login:/login
 
   zookeeper-3:
     <<: *member
@@ -108,6 +139,7 @@ services:
       ZOO_MY_ID: "3"
     volumes:
       - zookeeper-3:/data
+      - members-login:/login
 
   registry-server:
     build:
@@ -157,4 +189,5 @@ volumes:
   zookeeper-1:
   zookeeper-2:
   zookeeper-3:
+  members-login:
   bikes:

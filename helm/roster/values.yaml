@@ -99,7 +99,7 @@ access:
     # URI of the tokens' issuer. If empty, JSON Web Tokens are not accepted.
     issuerUri: ""
 
-    # Accepted values of a token's "aud" claim.
+    # Accepted values of a token's "aud" claim. Required if issuerUri is set.
     audiences: []
 
     # Name of the claim that lists the caller's roles or groups.
@@ -202,6 +202,21 @@ zookeeper:
   # volumes.
   observers: 0
 
+  # The login of members and observers to each other. Without it, any ZooKeeper that reaches them can copy all data.
+  login:
+    # Stage of the login. If empty, it is "required". Only if tls.mode is "required" or "mutual", no login is added,
+    # because the certificates authenticate the servers. With "helm template" and Argo CD, name the stage.
+    #
+    # In a running installation, change it by one step per upgrade. Servers without a login begin with "offered":
+    # - offered: the servers accept logins.
+    # - preferred: the servers also log in.
+    # - required: the servers accept only servers that log in.
+    stage: ""
+
+    # Name of an existing Secret to use instead of the generated one, "<release>-members". Its key "password" has at
+    # least 32 random letters and digits. The password can change only in the stage "offered".
+    existingSecret: ""
+
   # Maximum number of connections from one IP address to one server, or 0 for no limit. Behind Istio's sidecar, all
   # clients have the same address.
   maxClientCnxns: 60
@@ -245,11 +260,11 @@ zookeeper:
     # StorageClass of the volume. If empty, the cluster's default class is used.
     className: ""
 
-  # Resource requests and limits of each pod. For production, request 500m of CPU. With less, an election on a busy node
-  # can take so long that holders lose their locks.
+  # Resource requests and limits of each pod. With less than 500m of CPU, an election on a busy node can take so long
+  # that holders lose their locks.
   resources:
     requests:
-      cpu: 100m
+      cpu: 500m
       memory: 832Mi
     limits:
       memory: 832Mi

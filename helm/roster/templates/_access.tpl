@@ -56,10 +56,13 @@ Arguments: root, suffix (such as "access").
 {{- if .issuerUri }}
 - name: SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_ISSUERURI
   value: {{ .issuerUri | quote }}
-{{- with .audiences }}
-- name: SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES
-  value: {{ join "," . | quote }}
+{{- if not .audiences }}
+{{- fail (cat
+  "access.jwt.issuerUri is set, and access.jwt.audiences is empty: Roster would accept the tokens of other services."
+  "Set access.jwt.audiences to the \"aud\" claim of the tokens that are issued for Roster.") }}
 {{- end }}
+- name: SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES
+  value: {{ join "," .audiences | quote }}
 {{- end }}
 {{- if or .issuerUri (include "roster.signIn" $root) }}
 - name: ROSTER_ACCESS_JWT_ROLESCLAIM

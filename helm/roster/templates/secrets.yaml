@@ -54,7 +54,19 @@ stringData:
 {{- if $usesPasswords }}
 {{- $used = append $used (include "roster.ensembleSecret" .) }}
 {{- end }}
-{{- range list "access" "zookeeper" "zookeeper-tls" "http-tls" "services-tls" "applications-tls" }}
+{{- if include "roster.loginStage" . }}
+{{- $name := include "roster.loginSecret" . }}
+{{- $used = append $used $name }}
+{{- if not .Values.zookeeper.login.existingSecret }}
+{{- $known := (lookup "v1" "Secret" .Release.Namespace $name).data | default dict }}
+{{ include "roster.secretHead" (dict "root" $ "name" $name "part" "members") }}
+type: Opaque
+stringData:
+  password: {{ index $known "password" | default "" | b64dec | default (randAlphaNum 40) | quote }}
+---
+{{- end }}
+{{- end }}
+{{- range list "access" "members" "zookeeper" "zookeeper-tls" "http-tls" "services-tls" "applications-tls" }}
 {{- $name := include "roster.secretName" (dict "root" $ "suffix" .) }}
 {{- if not (has $name $used) }}
 {{- include "roster.unusedSecret" (dict "root" $ "name" $name "part" (hasSuffix "-tls" . | ternary "tls" .)) }}

@@ -47,6 +47,9 @@ record MemberSetup(EmbeddedProperties properties, ZnodeAccess access, boolean ow
 		List<ServerEntry> servers = members.servers();
 		MemberConfig config = MemberConfig.member(members.ownId(servers), this.properties.dataDir(), servers)
 			.withTiming(timing())
+			// A follower tries a new leader's port five times. By default, it gives up
+			// after 0.4 s, too early for a busy machine.
+			.with("leaderConnectDelayDuringRetryMs", "1000")
 			// On the host itself, its name may resolve to a loopback address.
 			.with("quorumListenOnAllIPs", "true");
 		if (this.access.own().stream().noneMatch(DigestCredentials::isCertificate)) {

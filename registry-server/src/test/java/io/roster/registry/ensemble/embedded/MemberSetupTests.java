@@ -50,6 +50,12 @@ class MemberSetupTests {
 	}
 
 	@Test
+	void aFollowerWaitsForALateLeader() {
+		assertThat(config(List.of("localhost"), null, ACCESS).toProperties())
+			.containsEntry("leaderConnectDelayDuringRetryMs", "1000");
+	}
+
+	@Test
 	void aListWithoutThisHostIsRefused() {
 		assertThatExceptionOfType(InvalidConfigurationPropertyValueException.class)
 			.isThrownBy(() -> config(List.of("203.0.113.1", "203.0.113.2"), null, ACCESS))

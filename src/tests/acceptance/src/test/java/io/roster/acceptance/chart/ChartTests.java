@@ -83,7 +83,8 @@ class ChartTests {
 			and(EVERYTHING, Map.of("zookeeper.observers", 2)),
 			Map.of("ensembleAccess.enabled", false, "networkPolicy.enabled", false, "demos.enabled", true),
 			Map.of("access.existingSecret", "keys", "ensembleAccess.existingSecret", "users", "access.apiKeys[0].role",
-					"viewer", "access.apiKeys[0].principal", "grafana", "access.apiKeys[0].hash", "0a".repeat(32)));
+					"viewer", "access.apiKeys[0].principal", "grafana", "access.apiKeys[0].hash", "0a".repeat(32),
+					"zookeeper.login.stage", "required"));
 
 	static Stream<Arguments> matrix() {
 		return Stream.of(KUBERNETES)
@@ -317,6 +318,17 @@ class ChartTests {
 			.doesNotContainKey("ROSTER_ACCESS_SESSION_KEY");
 	}
 
+	@Test
+	void anIssuerOfTokensNeedsAnAudience() {
+		Map<String, ?> issuer = Map.of("access.jwt.issuerUri", "https://issuer.test");
+		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", issuer))
+			.hasMessageContaining("Set access.jwt.audiences");
+		assertThat(Manifests.rendered("roster", "1.33", and(issuer, Map.of("access.jwt.audiences[0]", "roster")))
+			.all("Deployment")).hasSize(2)
+			.allSatisfy((deployment) -> assertThat(environment(map(deployment, "spec", "template")))
+				.containsEntry("SPRING_SECURITY_OAUTH2_RESOURCESERVER_JWT_AUDIENCES", "roster"));
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "1.20, policy/v1beta1", "1.21, policy/v1", "1.33, policy/v1" })
 	void disruptionBudgetsUseTheApiVersionOfTheCluster(String kubernetes, String apiVersion) {
@@ -367,8 +379,9 @@ class ChartTests {
 			"tls.existingSecrets.http, Not_A_Name", "ensembleAccess.byCertificate, maybe", "backup.keep, 0",
 			"backup.cron, daily", "lockService.httpRoute.timeout, never",
 			"lockService.httpRoute.hostnames[0], Not_A_Host", "zookeeper.keepAddresses, maybe",
-			"monitoring.runbook, operate.md", "tls.mode, null", "zookeeper.readinessDelaySeconds, null",
-			"zookeeper.keepAddresses, null", "backup.keep, null", "lockService.httpRoute.timeout, null" })
+			"monitoring.runbook, operate.md", "zookeeper.login.stage, none", "tls.mode, null",
+			"zookeeper.readinessDelaySeconds, null", "zookeeper.keepAddresses, null", "backup.keep, null",
+			"lockService.httpRoute.timeout, null" })
 	void aWrongValueIsRefused(String key, String value) {
 		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", Map.of(key, value)))
 			.hasMessageContaining("values don't meet the specifications of the schema")

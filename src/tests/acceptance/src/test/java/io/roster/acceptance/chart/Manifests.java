@@ -115,7 +115,7 @@ final class Manifests {
 				Files.writeString(target, Files.readString(file)
 					.replace("\"helm.sh/hook", "\"test/hook")
 					.replaceAll(
-							"\\(lookup \"v1\" \"(Secret|Service|PersistentVolumeClaim)\" .Release.Namespace \\$name\\)",
+							"\\(lookup \"v1\" \"(ConfigMap|Secret|Service|PersistentVolumeClaim)\" .Release.Namespace \\$name\\)",
 							"(index (.Values.global | default dict) \\$name | default dict)")
 					.replace("(lookup ", "(dict "));
 			}

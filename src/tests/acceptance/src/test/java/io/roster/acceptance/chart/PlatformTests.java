@@ -87,13 +87,29 @@ class PlatformTests {
 			"zookeeper.resources.requests.cpu, 2, requests.cpu=500m",
 			"externalEnsemble.connectString, zk:2181, --set zookeeper", "tls.mode, required, --set tls.mode=" })
 	void theNotesListAStepToProductionOnlyWhileItIsNeeded(String key, String value, String command) throws IOException {
-		assertThat(notes(Map.of())).contains(command);
-		assertThat(notes(Map.of(key, value))).doesNotContain(command);
+		Map<String, ?> littleCpu = Map.of("zookeeper.resources.requests.cpu", "100m");
+		assertThat(notes(littleCpu)).contains(command);
+		assertThat(notes(ChartTests.and(littleCpu, Map.of(key, value)))).doesNotContain(command);
+	}
+
+	@Test
+	void byDefaultTheMembersRequestEnoughCpu() throws IOException {
+		assertThat(notes(Map.of())).doesNotContain("requests.cpu");
+	}
+
+	@Test
+	void aCpuLimitBelowTheMembersRequestIsRefused() {
+		String limit = "zookeeper.resources.limits.cpu";
+		assertThatThrownBy(() -> rendered(Map.of(limit, "400m"))).hasMessageContaining("less than the request of 500m");
+		for (Object enough : List.of("500m", "0.5", 1)) {
+			assertThat(rendered(Map.of(limit, enough)).names("StatefulSet")).contains("zookeeper");
+		}
 	}
 
 	@Test
 	void theStepsToProductionFitThePresentValues() throws IOException {
-		assertThat(notes(Map.of("tls.mode", "offered", "zookeeper.resources.limits.cpu", "200m")))
+		assertThat(notes(Map.of("tls.mode", "offered", "zookeeper.resources.requests.cpu", "100m",
+				"zookeeper.resources.limits.cpu", "200m")))
 			.contains("tls.mode=preferred", "requests.cpu=500m,zookeeper.resources.limits.cpu=500m");
 	}
 

@@ -25,8 +25,8 @@ class RenderedSecretsTests {
 
 	@Test
 	void anExistingSecretStaysAsItIs() {
-		assertThat(immutableSecrets(
-				Map.of("global.roster-access.type", "Opaque", "global.roster-zookeeper.immutable", true)))
+		assertThat(immutableSecrets(Map.of("global.roster-access.type", "Opaque", "global.roster-members.type",
+				"Opaque", "global.roster-zookeeper.immutable", true)))
 			.containsExactly("roster-zookeeper");
 	}
 

@@ -33,8 +33,8 @@ class ScheduledBackupTests {
 
 	@Test
 	void theJobReadsOwnSecretsAndGetsNoPrivateKey() {
-		Map<String, Object> pod = pod(ChartTests.and(ChartTests.OWN_HTTPS_CERTIFICATES,
-				Map.of("backup.schedule", "@daily", "access.existingSecret", "keys")));
+		Map<String, Object> pod = pod(ChartTests.and(ChartTests.OWN_HTTPS_CERTIFICATES, Map.of("backup.schedule",
+				"@daily", "access.existingSecret", "keys", "zookeeper.login.stage", "required")));
 		assertThat(list(pod, "spec", "containers", 0, "env")).contains(Map.of("name", "ROSTER_KEY", "valueFrom",
 				Map.of("secretKeyRef", Map.of("name", "keys", "key", "operator"))));
 		assertThat(list(pod, "spec", "volumes")).filteredOn((volume) -> volume.containsKey("secret"))

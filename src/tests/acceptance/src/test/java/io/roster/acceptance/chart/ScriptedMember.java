@@ -86,8 +86,16 @@ final class ScriptedMember {
 	}
 
 	/** Starts ZooKeeper alone, as the official image does. */
-	void startWithoutScript() throws IOException {
-		run("exec " + JAVA + QuorumPeerMain.class.getName() + " $1", "");
+	void startWithoutScript(String... jvmFlags) throws IOException {
+		run("exec " + JAVA + QuorumPeerMain.class.getName() + " $1", String.join(" ", jvmFlags));
+	}
+
+	/** Starts ZooKeeper alone, after the chart's script for the members' login. */
+	void startWithLogin(String stage, String password) throws IOException {
+		Files.writeString(Files.createDirectories(this.folder.resolve("login")).resolve("password"), password);
+		String login = Files.readString(ChartTests.CHART.resolve("files/login.sh"))
+			.replaceAll("/(login|tmp)/", "./$1/");
+		run("LOGIN_STAGE=" + stage + "\n" + login + "exec " + JAVA + QuorumPeerMain.class.getName() + " $1", "");
 	}
 
 	private void run(String commands, String jvmFlags) throws IOException {

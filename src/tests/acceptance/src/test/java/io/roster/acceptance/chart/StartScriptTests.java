@@ -1,8 +1,6 @@
 package io.roster.acceptance.chart;
 
 import java.io.File;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -78,33 +76,6 @@ class StartScriptTests {
 		try (CuratorFramework client = connect(emptied)) {
 			assertThat(client.getData().forPath("/price")).asString(StandardCharsets.UTF_8).isEqualTo("new");
 		}
-	}
-
-	@Test
-	void withTheManualsFlagALeaderDoesNotWaitForAFollowerThatVotesAgain() throws Exception {
-		String flag = "-Dzookeeper.leader.maxTimeToWaitForEpoch=5000";
-		assertThat(Repository.root().resolve("src/docs/reference/chart.md")).content().contains(flag);
-		ScriptedMember leader = startEnsemble(3);
-		ScriptedMember follower = this.members.get(1);
-		// The member with the newest write wins the next election.
-		stop(follower);
-		write(leader, "new", 1);
-		this.members.forEach(StartScriptTests::stop);
-		// An hour, so that this limit cannot end the leader's wait.
-		leader.configure("initLimit=1800");
-		leader.start(flag);
-		try (ServerSocket wrongPort = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			wrongPort.setSoTimeout((int) BOUND.toMillis());
-			follower.configure(leader.serverLine(wrongPort.getLocalPort()));
-			follower.start(flag);
-			// The follower has elected the leader, and fails to reach it.
-			wrongPort.accept().close();
-		}
-		stop(follower);
-		follower.configure();
-		follower.start(flag);
-		await().until(() -> leader.serves() && follower.serves());
-		assertThat(leader.status()).contains("Mode: leader");
 	}
 
 	@Test

@@ -123,7 +123,7 @@ class RecoveryIT {
 		PageCommands page = PageCommands.read("../reference/chart.md");
 		String heading = "`helm template` and Argo CD";
 		run(page.block(heading, "create secret").replace("kubectl create namespace roster", "set -e"));
-		String read = "k get secret roster-access roster-zookeeper -o jsonpath={..data}";
+		String read = "k get secret roster-access roster-zookeeper roster-members -o jsonpath={..data}";
 		String secrets = run(read);
 		assertThat(secrets).contains("operator-hash", "session-key", "client-password");
 		run(page.block(heading, "helm template").replace(" -f my-values.yaml", NO_PODS));

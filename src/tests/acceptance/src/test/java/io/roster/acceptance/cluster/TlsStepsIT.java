@@ -59,9 +59,24 @@ class TlsStepsIT {
 			for (String step : List.of("prepare", "switch", "")) {
 				renewUnderLoad(scene, step);
 			}
-			upgradeUnderLoad(scene, List.of("required", "preferred"));
+			upgradeUnderLoad(scene, List.of("required"));
+			assertThatThrownBy(() -> scene.release().upgrade(values(scene, "preferred")))
+				.hasMessageContaining("--set zookeeper.login.stage=offered");
+			turnOnTheLoginUnderLoad(scene, new Operator(settings.orElseThrow(), scene.cluster().version()));
+			upgradeUnderLoad(scene, List.of("preferred"));
 			scene.callByTls(false);
 			upgradeUnderLoad(scene, List.of("offered", "none"));
+		}
+	}
+
+	private static void turnOnTheLoginUnderLoad(Scene scene, Operator operator) throws Exception {
+		String commands = PageCommands.read("kubernetes-upgrade.md").block("Turn on the members' login", "=offered");
+		for (String command : commands.lines().toList()) {
+			scene.step(command, () -> Scene.gaps(scene.underLoad(command, "", false, () -> {
+				operator.run(command);
+				scene.cluster().awaitReady();
+				return "";
+			})));
 		}
 	}
 
