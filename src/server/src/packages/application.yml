@@ -3,7 +3,8 @@
 roster.embedded.data-dir: /var/lib/roster
 
 # By default, Roster listens on this machine only. To open Roster to a network, fill in the
-# values below and remove the comment signs. Roster does not start if credentials are missing.
+# values below and remove the comment signs. Roster does not start if credentials are missing,
+# or are still the examples.
 
 # The console and the APIs. These commands print an API key and its hash:
 #   key=rk_$(openssl rand -hex 32); echo "$key"; printf %s "$key" | sha256sum

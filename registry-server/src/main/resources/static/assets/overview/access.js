@@ -10,8 +10,6 @@ addMessages({
   zh: {
     'attention.open': '访问未受保护：{detail} {action}',
     'attention.open.demo-key': '请替换它在 roster.access.api-keys 中的哈希值。',
-    'attention.open.session-key': '请将 roster.access.session.key 设为 openssl rand -hex 32 的输出。',
-    'attention.open.no-audience': '请设置 spring.security.oauth2.resourceserver.jwt.audiences。',
     'attention.open.zookeeper-open': '请设置 roster.zookeeper.username 和 ' +
       'roster.zookeeper.password（Helm：ensembleAccess.enabled）。',
     'attention.open.shared-user': '请为 roster.zookeeper.teams 中的每个团队分配独立的用户。',

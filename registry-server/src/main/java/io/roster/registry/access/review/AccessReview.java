@@ -76,15 +76,11 @@ class AccessReview {
 	}
 
 	/**
-	 * Logs the warnings about the HTTP and ZooKeeper settings, except for a weak session
-	 * key and a missing JWT audience, which are already logged when these settings are
-	 * read.
+	 * Logs the warnings about the HTTP and ZooKeeper settings.
 	 */
 	@EventListener(ApplicationReadyEvent.class)
 	void logSettingsWarnings() {
-		// Both services already log these two warnings when they read the settings.
-		Set<String> loggedElsewhere = Set.of(HttpReview.SESSION_KEY, HttpReview.NO_AUDIENCE);
-		logOnce(this.http.findings().stream().filter((finding) -> !loggedElsewhere.contains(finding.code())).toList());
+		logOnce(this.http.findings());
 		logOnce(this.zooKeeper.findings());
 	}
 

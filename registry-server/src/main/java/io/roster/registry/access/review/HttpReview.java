@@ -3,9 +3,7 @@ package io.roster.registry.access.review;
 import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
 
-import io.roster.http.access.Sessions;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.properties.bind.Bindable;
@@ -22,19 +20,12 @@ import org.springframework.boot.web.server.autoconfigure.ServerProperties;
  */
 record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 
-	static final String SESSION_KEY = "session-key";
-
-	static final String NO_AUDIENCE = "no-audience";
-
-	private static final String JWT = "spring.security.oauth2.resourceserver.jwt.";
-
 	/** The hash of {@code rk_demo} in compose.yaml. */
 	private static final String DEMO_HASH = "c9e8e99c7ef9b185017773effc77af000b7a05485d5418c9403e593daa71403d";
 
 	/**
 	 * Returns a single note if the server requires no credentials. Otherwise reports the
-	 * use of the public demo key, a session key with too few distinct characters, a
-	 * missing JWT audience, and unencrypted HTTP on the network. HTTP counts as
+	 * use of the public demo key, and unencrypted HTTP on the network. HTTP counts as
 	 * unencrypted if TLS is disabled or {@code roster.access.plain-port} is set.
 	 */
 	List<Finding> findings() {
@@ -51,14 +42,6 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 				.add(Finding.warning("demo-key", "Everybody who reaches the server can use the public API key rk_demo.",
 						"Replace its hash in roster.access.api-keys."));
 		}
-		if (isSet("roster.access.session.key") && Sessions.isGuessable(getProperty("roster.access.session.key"))) {
-			found.add(Finding.warning(SESSION_KEY, "Everybody who guesses the weak session key is an operator.",
-					"Set roster.access.session.key to the output of: openssl rand -hex 32"));
-		}
-		if (acceptsTokens() && getListProperty(JWT + "audiences", String.class).isEmpty()) {
-			found.add(Finding.warning(NO_AUDIENCE, "Tokens that the issuer made for other services are accepted.",
-					"Set " + JWT + "audiences."));
-		}
 		if (isOnNetwork()) {
 			String detail = "HTTP accepts keys and tokens as plain text.";
 			if (!Ssl.isEnabled(this.server.getSsl())) {
@@ -70,10 +53,6 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 			}
 		}
 		return found;
-	}
-
-	private boolean acceptsTokens() {
-		return Stream.of("issuer-uri", "jwk-set-uri", "public-key-location").anyMatch((name) -> isSet(JWT + name));
 	}
 
 	private boolean isOnNetwork() {

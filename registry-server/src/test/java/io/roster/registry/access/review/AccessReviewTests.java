@@ -42,8 +42,6 @@ class AccessReviewTests {
 			"roster.console.lock-service=http://" + RefusingPort.address(), "roster.access.api-keys[0].principal=demo",
 			"roster.access.api-keys[0].role=operator",
 			"roster.access.api-keys[0].hash=c9e8e99c7ef9b185017773effc77af000b7a05485d5418c9403e593daa71403d",
-			"roster.access.session.key=" + "a".repeat(32),
-			"spring.security.oauth2.resourceserver.jwt.jwk-set-uri=http://" + RefusingPort.address() + "/keys",
 			"roster.zookeeper.username=roster", "roster.zookeeper.password=test-only",
 			"roster.zookeeper.acl-interval=100ms", "roster.zookeeper.teams[0].path=/twin-a",
 			"roster.zookeeper.teams[0].username=twins", "roster.zookeeper.teams[0].password=same",
@@ -59,8 +57,7 @@ class AccessReviewTests {
 			other.start();
 			ApiClient api = new ApiClient(app.getEnvironment().getRequiredProperty("local.server.port", Integer.class));
 			await().atMost(BOUND).until(() -> output.toString().contains("Open access: The znode / is open"));
-			assertThat(codes(api)).containsExactly("demo-key", "session-key", "no-audience", "shared-user",
-					"root-open");
+			assertThat(codes(api)).containsExactly("demo-key", "shared-user", "root-open");
 			other.create().forPath("/brokers");
 
 			List<ACL> ofStranger = Arrays.asList(new ACL(Perms.ALL, new DigestCredentials("other", "test-only").id()),
@@ -69,9 +66,7 @@ class AccessReviewTests {
 				.forOperations(other.transactionOp().delete().forPath("/config"),
 						other.transactionOp().create().withACL(ofStranger).forPath("/config"));
 			await().atMost(BOUND).until(() -> output.toString().contains("Another ZooKeeper user owns /config."));
-			assertThat(output.toString()).containsOnlyOnce("The znode / is open")
-				.containsOnlyOnce("key rk_demo")
-				.containsOnlyOnce("made for other services");
+			assertThat(output.toString()).containsOnlyOnce("The znode / is open").containsOnlyOnce("key rk_demo");
 
 			other.setACL().withACL(ofStranger).forPath("/");
 			assertThat(codes(api)).contains("znodes-foreign").doesNotContain("root-open");

@@ -31,12 +31,9 @@ class SettingsReviewTests {
 			server.address=0.0.0.0 server.ssl.bundle=a | ''
 			server.address=0.0.0.0 server.ssl.bundle=a server.ssl.enabled=false | note http-plain
 			server.address=0.0.0.0 server.ssl.bundle=a roster.access.plain-port=8760 | note http-plain
-			server.ssl.bundle=a JWT.issuer-uri=https://login.invalid | warning no-audience
-			server.ssl.bundle=a JWT.issuer-uri=https://login.invalid JWT.audiences[0]=roster | ''
-			server.ssl.bundle=a roster.access.session.key=0123456789abcdef0123456789abcdef | ''
 			""")
 	void httpFindingsWithCredentialsDependOnTheSettings(String properties, String expected) {
-		Binder settings = settings(properties.replace("JWT", "spring.security.oauth2.resourceserver.jwt"));
+		Binder settings = settings(properties);
 		HttpReview review = new HttpReview(false, settings.bindOrCreate("server", ServerProperties.class), settings);
 		assertThat(text(review.findings())).isEqualTo(expected);
 	}

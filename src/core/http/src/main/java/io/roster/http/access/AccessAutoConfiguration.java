@@ -11,8 +11,6 @@ import io.roster.http.guard.PathFirewall;
 import jakarta.servlet.DispatcherType;
 import jakarta.servlet.Filter;
 import org.apache.tomcat.util.buf.EncodedSolidusHandling;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -23,9 +21,9 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnWebApplication;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
-import org.springframework.boot.context.properties.bind.BindResult;
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
 import org.springframework.boot.security.autoconfigure.UserDetailsServiceAutoConfiguration;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.EndpointRequest;
 import org.springframework.boot.security.autoconfigure.actuate.web.servlet.ManagementWebSecurityAutoConfiguration;
@@ -53,6 +51,7 @@ import org.springframework.security.web.SecurityFilterChain;
 import org.springframework.security.web.authentication.AnonymousAuthenticationFilter;
 import org.springframework.security.web.context.RequestAttributeSecurityContextRepository;
 import org.springframework.security.web.context.SecurityContextRepository;
+import org.springframework.util.StringUtils;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for the authentication and authorization
@@ -72,8 +71,6 @@ import org.springframework.security.web.context.SecurityContextRepository;
 @Import({ AccessProblemHandler.class, AccessCheck.class, PathFirewall.class, BodyLimitFilter.class,
 		CredentialsMask.class })
 public final class AccessAutoConfiguration {
-
-	private static final Logger log = LoggerFactory.getLogger(AccessAutoConfiguration.class);
 
 	private static final String AUDIENCES = "spring.security.oauth2.resourceserver.jwt.audiences";
 
@@ -119,7 +116,7 @@ public final class AccessAutoConfiguration {
 
 	/**
 	 * Creates the component that issues and validates session tokens, rejecting those of
-	 * signed-out sessions. Fails the startup if the session key is too short.
+	 * signed-out sessions. Fails the startup if the session key is short or guessable.
 	 */
 	@Bean
 	@ConditionalOnProperty("roster.access.session.key")
@@ -162,8 +159,8 @@ public final class AccessAutoConfiguration {
 	/**
 	 * Requires authentication if API keys, a JWT decoder or sessions are configured.
 	 * Otherwise the service is open, and fails to start unless it listens on loopback
-	 * only. An invalid API key also fails the startup. Logs a warning if there is a JWT
-	 * decoder but no audience is configured.
+	 * only. An invalid API key also fails the startup, as does a JWT decoder without an
+	 * audience.
 	 */
 	@Bean
 	AccessMode accessMode(AccessProperties properties, ObjectProvider<JwtDecoder> decoder,
@@ -175,15 +172,24 @@ public final class AccessAutoConfiguration {
 			AccessMode.requireLoopback(server, otherPort.getIfAvailable());
 			return new AccessMode(null);
 		}
-		BindResult<List<String>> audiences = Binder.get(environment).bind(AUDIENCES, Bindable.listOf(String.class));
-		if (tokens != null && audiences.orElseGet(List::of).isEmpty()) {
-			log.warn("Open access: Tokens that the issuer made for other services are accepted. Set {}.", AUDIENCES);
-		}
 		JwtCallerResolver jwtCallers = null;
 		if (tokens != null) {
+			requireAudience(environment);
 			jwtCallers = new JwtCallerResolver(tokens, new RoleClaims(properties.jwt()));
 		}
 		return new AccessMode(new BearerAuthenticator(keys, jwtCallers, sessions.getIfAvailable()));
+	}
+
+	private static void requireAudience(Environment environment) {
+		List<String> audiences = Binder.get(environment)
+			.bind(AUDIENCES, Bindable.listOf(String.class))
+			.orElseGet(List::of);
+		if (audiences.stream().noneMatch(StringUtils::hasText)) {
+			throw new FailureAnalyzedException(
+					"An issuer of tokens is set, and " + AUDIENCES + " is not. "
+							+ "Tokens that the issuer made for other services would be accepted.",
+					"Set it to the value of the claim aud in the tokens for Roster, such as roster.");
+		}
 	}
 
 	/**

@@ -102,7 +102,7 @@ public final class AccessMode {
 					"%s=%s opens this service to other machines, and no credentials are configured.".formatted(property,
 							value),
 					"Configure roster.access.api-keys (principal, role, hash), or an issuer of tokens "
-							+ "(spring.security.oauth2.resourceserver.jwt.issuer-uri), or set " + property
+							+ "(spring.security.oauth2.resourceserver.jwt.issuer-uri and audiences), or set " + property
 							+ " to 127.0.0.1.");
 		}
 	}

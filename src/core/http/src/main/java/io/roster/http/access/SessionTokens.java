@@ -4,7 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.text.ParseException;
 import java.time.Instant;
+import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 
 import javax.crypto.Mac;
 import javax.crypto.SecretKey;
@@ -19,8 +22,6 @@ import com.nimbusds.jose.Payload;
 import com.nimbusds.jose.crypto.DirectDecrypter;
 import com.nimbusds.jose.crypto.DirectEncrypter;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
@@ -49,7 +50,13 @@ final class SessionTokens {
 
 	private static final int MIN_KEY_LENGTH = 32;
 
-	private static final Logger log = LoggerFactory.getLogger(Sessions.class);
+	/**
+	 * A random key has about 29 different patterns or more. Even with only 32 decimal
+	 * digits, the probability of fewer than 16 is negligible.
+	 */
+	private static final int MIN_PATTERNS = 16;
+
+	private static final String KEY_ACTION = "Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.";
 
 	private static final String ROLE = "role";
 
@@ -62,9 +69,9 @@ final class SessionTokens {
 	private final SecretKey renewalKey;
 
 	/**
-	 * Derives the signing and encryption keys from the secret, failing if it is missing
-	 * or too short. The decoder accepts expired tokens, because a user can still sign out
-	 * with one.
+	 * Derives the signing and encryption keys from the secret, failing if it is missing,
+	 * short or guessable. The decoder accepts expired tokens, because a user can still
+	 * sign out with one.
 	 */
 	SessionTokens(@Nullable String secret) {
 		SecretKey key = createSigningKey(secret);
@@ -78,15 +85,26 @@ final class SessionTokens {
 	private static SecretKey createSigningKey(@Nullable String text) {
 		if (text == null || text.length() < MIN_KEY_LENGTH) {
 			throw new FailureAnalyzedException(
-					"roster.access.session.key has fewer than " + MIN_KEY_LENGTH + " characters.",
-					"Make one with: openssl rand -hex 32. Set the same in registry-server and lock-service.");
+					"roster.access.session.key has fewer than " + MIN_KEY_LENGTH + " characters.", KEY_ACTION);
 		}
-		if (Sessions.isGuessable(text)) {
-			// Only warn, because earlier releases accepted such a key.
-			log.warn(
-					"roster.access.session.key can be guessed, and with it everybody is an operator. Make one with: openssl rand -hex 32");
+		if (countPatterns(text) < MIN_PATTERNS) {
+			throw new FailureAnalyzedException("roster.access.session.key repeats or counts, so it can be guessed. "
+					+ "Whoever has the key is an operator.", KEY_ACTION);
 		}
 		return new SecretKeySpec(text.getBytes(StandardCharsets.UTF_8), "HmacSHA256");
+	}
+
+	/**
+	 * Counts the different runs of four characters. Runs with the same steps, such as
+	 * "abcd" and "1234", count as one.
+	 */
+	private static int countPatterns(String text) {
+		Set<List<Integer>> patterns = new HashSet<>();
+		for (int i = 0; i + 3 < text.length(); i++) {
+			char first = text.charAt(i);
+			patterns.add(List.of(text.charAt(i + 1) - first, text.charAt(i + 2) - first, text.charAt(i + 3) - first));
+		}
+		return patterns.size();
 	}
 
 	private static SecretKey deriveRenewalKey(SecretKey key) {

@@ -27,12 +27,6 @@ public final class Sessions {
 	 */
 	public static final Duration TOKEN_LIFE = Duration.ofMinutes(4);
 
-	/**
-	 * The minimum number of distinct characters in a strong key. A key of 32 random
-	 * hexadecimal digits has about 14.
-	 */
-	private static final int MIN_DISTINCT_CHARACTERS = 8;
-
 	private final SessionTokens tokens;
 
 	private final AccessProperties.Session settings;
@@ -44,10 +38,9 @@ public final class Sessions {
 	private final Clock clock;
 
 	/**
-	 * Creates an instance with the configured session key and role mapping. Logs a
-	 * warning if the key is easy to guess.
+	 * Creates an instance with the configured session key and role mapping.
 	 * @param signedOut tests whether the session with a given id has been signed out
-	 * @throws FailureAnalyzedException if the key is missing or too short
+	 * @throws FailureAnalyzedException if the key is missing, short or guessable
 	 */
 	Sessions(AccessProperties properties, Predicate<String> signedOut, Clock clock) {
 		this.settings = properties.session();
@@ -55,15 +48,6 @@ public final class Sessions {
 		this.roles = new RoleClaims(properties.jwt());
 		this.signedOut = signedOut;
 		this.clock = clock;
-	}
-
-	/**
-	 * Returns whether a session key is too weak.
-	 * @param key the value of {@code roster.access.session.key}
-	 * @return {@code true} if the key has too few distinct characters
-	 */
-	public static boolean isGuessable(String key) {
-		return key.chars().distinct().count() < MIN_DISTINCT_CHARACTERS;
 	}
 
 	/**

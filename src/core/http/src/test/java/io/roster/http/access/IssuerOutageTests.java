@@ -134,6 +134,7 @@ class IssuerOutageTests {
 		TestKey apiKey = TestKey.make("ann", "operator");
 		List<String> properties = new ArrayList<>(List.of(TestKey.properties(apiKey)));
 		properties.add("spring.security.oauth2.resourceserver.jwt.issuer-uri=" + this.issuer);
+		properties.add("spring.security.oauth2.resourceserver.jwt.audiences=roster");
 		try (TestService service = TestService.start(properties.toArray(String[]::new))) {
 			Future<Integer> first = this.threads.submit(() -> service.get("/who", token).statusCode());
 			await().atMost(BOUND).until(() -> this.hangingRequests.get() > 0);

@@ -7,7 +7,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Random;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 import com.nimbusds.jose.JOSEException;
 import com.nimbusds.jose.JWSAlgorithm;
@@ -18,6 +20,7 @@ import com.nimbusds.jose.crypto.MACSigner;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -26,6 +29,7 @@ import org.springframework.security.oauth2.server.resource.InvalidBearerTokenExc
 import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
@@ -165,6 +169,27 @@ class SessionsTests {
 		assertThatExceptionOfType(FailureAnalyzedException.class)
 			.isThrownBy(() -> sessions(new TestKey("short", "none", "x".repeat(31)), Clock.systemUTC()))
 			.withMessageContaining("roster.access.session.key");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "xxxxxxxxxxxxxxxxxxxxxxxxxxxxxxxx", "passwordpasswordpasswordpassword",
+			"0123456789abcdef0123456789abcdef", "abcdefghijklmnopqrstuvwxyz123456", "12345678901234567890123456789012",
+			"secret00000000000000000000000000" })
+	void aKeyThatRepeatsOrCountsIsRefused(String text) {
+		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> new SessionTokens(text))
+			.withMessageContaining("roster.access.session.key repeats or counts");
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 10, 16, 36 })
+	void randomKeysOfTheLeastLengthAreAccepted(int radix) {
+		Random random = new Random(radix);
+		for (int i = 0; i < 1000; i++) {
+			String text = random.ints(32, 0, radix)
+				.mapToObj((digit) -> Integer.toString(digit, radix))
+				.collect(Collectors.joining());
+			assertThatCode(() -> new SessionTokens(text)).as(text).doesNotThrowAnyException();
+		}
 	}
 
 	private static void assertRefused(Sessions sessions, String token) {

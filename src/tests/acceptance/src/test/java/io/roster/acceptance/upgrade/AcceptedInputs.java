@@ -45,7 +45,7 @@ final class AcceptedInputs {
 					+ "roster.embedded.tls-names=roster.example,10.0.0.7 roster.zookeeper.username=roster "
 					+ "roster.zookeeper.password=only-for-tests roster.access.api-keys[0].principal=admin "
 					+ "roster.access.api-keys[0].role=operator roster.access.api-keys[0].hash=" + "0".repeat(64)
-					+ " roster.access.session.key=" + "k".repeat(32) + " roster.access.session.length=1s "
+					+ " roster.access.session.key=" + TEST_SECRET.substring(32) + " roster.access.session.length=1s "
 					+ "roster.access.session.name-claim=email roster.access.jwt.roles-claim=realm_access.roles "
 					+ "roster.access.jwt.groups.viewer=staff roster.access.jwt.groups.client=jobs "
 					+ "roster.access.jwt.groups.operator=platform,on-call");

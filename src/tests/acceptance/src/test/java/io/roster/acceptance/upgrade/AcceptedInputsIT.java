@@ -27,7 +27,10 @@ class AcceptedInputsIT {
 		Path folder = Release.last().folder();
 		List<String> calls = Files.readAllLines(folder.resolve("calls.txt"));
 		List<String> settings = Files.readAllLines(folder.resolve("settings.txt"));
-		return settings.stream().map((each) -> new Inputs(each, each.equals(settings.get(0)) ? calls : List.of()));
+		List<String> intendedBreaks = Files.readAllLines(folder.resolveSibling("corrections.txt"));
+		return settings.stream()
+			.filter((each) -> !intendedBreaks.contains(each))
+			.map((each) -> new Inputs(each, each.equals(settings.get(0)) ? calls : List.of()));
 	}
 
 	@ParameterizedTest
