@@ -60,7 +60,8 @@ class AgentController extends ConsulErrors {
 	/**
 	 * Registers a service, or updates its registration. Existing checks that the request
 	 * omits are kept unless {@code replace-existing-checks} is set. Logs a warning if the
-	 * address of the service has changed.
+	 * address of the service has changed. Responds with 400 if another client behind the
+	 * same proxy has the id.
 	 */
 	@PutMapping("/service/register")
 	CompletableFuture<Void> register(@RequestBody(required = false) byte @Nullable [] body,
@@ -68,17 +69,21 @@ class AgentController extends ConsulErrors {
 			HttpServletRequest request) {
 		ConsulRegistration parsed = ConsulRegistration.read(ConsulBody.parse(body), request.getRemoteAddr(),
 				this.properties);
+		String forwardedFor = request.getHeader("X-Forwarded-For");
+		if (forwardedFor != null && !this.properties.uniqueIds()) {
+			parsed.markForwarded(forwardedFor);
+		}
 		List<HealthCheck> checks = parsed.registration().checks();
 		ClientState previous = this.clients.state(parsed.key().registrationId());
 		return this.registrations
 			.register(parsed.key(), parsed.registration(),
 					(before) -> ConsulRegistration.merge(before, checks, ConsulQueries.isSet(replace)),
-					RegistrationOwner.of(request))
+					parsed::requireReplaceable, RegistrationOwner.of(request))
 			.thenRun(() -> warnIfAddressChanged(previous, parsed));
 	}
 
 	private static void warnIfAddressChanged(@Nullable ClientState previous, ConsulRegistration parsed) {
-		String newAddress = parsed.registration().fields().path(Field.ADDRESS.key).asString("");
+		String newAddress = Field.ADDRESS.of(parsed.registration().fields());
 		String before = (previous != null) ? Field.ADDRESS.of(previous) : newAddress;
 		if (!newAddress.equals(before)) {
 			log.warn(

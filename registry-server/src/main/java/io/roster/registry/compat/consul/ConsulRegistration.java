@@ -18,6 +18,7 @@ import io.roster.registry.instances.model.HealthCheck;
 import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.instances.registration.ClientStates.ClientState;
 import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.ObjectNode;
 
@@ -101,6 +102,37 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		InstanceStatus status = healthy ? InstanceStatus.UP : InstanceStatus.OUT_OF_SERVICE;
 		InstanceData data = this.registration.data().withStatus(status);
 		return this.registration.copy(data, ttl, List.of());
+	}
+
+	/**
+	 * Records the client that a proxy has named, by modifying the fields in place.
+	 * @param forwardedFor the header {@code X-Forwarded-For}
+	 */
+	void markForwarded(String forwardedFor) {
+		((ObjectNode) this.registration.fields()).put(Field.FORWARDED.key, forwardedFor.split(",", 2)[0].strip());
+	}
+
+	/**
+	 * Rejects this registration if it would replace the instance of another client behind
+	 * the same proxy. An instance whose check has failed may be replaced, because its
+	 * client may have restarted at another address.
+	 * @param stored the fields of the instance with the same key
+	 * @param checks the checks of that instance
+	 * @throws InvalidRequestException if the id is in use
+	 */
+	void requireReplaceable(JsonNode stored, List<HealthCheck> checks) {
+		JsonNode fields = this.registration.fields();
+		String holder = Field.FORWARDED.of(stored);
+		String client = Field.FORWARDED.of(fields);
+		boolean isOtherClient = !holder.isEmpty() && !client.isEmpty() && !holder.equals(client);
+		String address = Field.ADDRESS.of(fields);
+		// Without an Address, all clients get the address of the proxy.
+		boolean isSameInstance = address.equals(Field.ADDRESS.of(stored)) && !address.equals(Field.AGENT.of(fields));
+		if (isOtherClient && !isSameInstance && checks.stream().noneMatch(HealthCheck::hasFailed)) {
+			throw new InvalidRequestException("ID", "The client at " + holder + " has registered the id '"
+					+ this.key.id() + "' through the same proxy. Give each instance an id of its own, or set "
+					+ "server.forward-headers-strategy=native in registry-server. If that instance is gone, deregister it.");
+		}
 	}
 
 	/**
@@ -204,11 +236,12 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 
 	/**
 	 * The text fields that are stored with a registration. {@code AGENT} is the address
-	 * from which the client registered.
+	 * from which the client registered. If that is a proxy, {@code FORWARDED} is the
+	 * client that the proxy has named.
 	 */
 	enum Field {
 
-		ID, SERVICE, AGENT, ADDRESS;
+		ID, SERVICE, AGENT, ADDRESS, FORWARDED;
 
 		final String key = name().toLowerCase(Locale.ROOT);
 
@@ -216,7 +249,11 @@ record ConsulRegistration(RegistrationKey key, ClientRegistration registration) 
 		 * Returns the value of this field, or an empty string if it is missing.
 		 */
 		String of(ClientState state) {
-			return state.fields().path(this.key).asString("");
+			return of(state.fields());
+		}
+
+		String of(JsonNode fields) {
+			return fields.path(this.key).asString("");
 		}
 
 	}

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -98,7 +99,7 @@ public final class Registrations {
 	 */
 	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration requested,
 			RegistrationOwner caller) {
-		return register(key, requested, (before) -> requested.checks(), caller);
+		return registerUnlessOlder(key, requested, (fields) -> false, caller);
 	}
 
 	/**
@@ -108,14 +109,26 @@ public final class Registrations {
 	 * @param requested the data that the client has submitted
 	 * @param checks computes the new checks from the current ones; called again after a
 	 * concurrent change
+	 * @param requireReplaceable receives the fields and checks of the instance that would
+	 * be updated, and throws to reject the update; called again after a concurrent change
 	 * @param caller the sender of the request
 	 * @return a future that completes when ZooKeeper has committed the change
 	 * @throws io.roster.discovery.InstanceTooLargeException if the data is too large
 	 */
 	public CompletableFuture<Void> register(RegistrationKey key, ClientRegistration requested,
-			UnaryOperator<List<HealthCheck>> checks, RegistrationOwner caller) {
-		return change(validateAndGetId(key, requested), caller,
-				registrationPlanner(key, requested, (fields) -> false, checks, caller));
+			UnaryOperator<List<HealthCheck>> checks, BiConsumer<JsonNode, List<HealthCheck>> requireReplaceable,
+			RegistrationOwner caller) {
+		Planner planner = registrationPlanner(key, requested, (fields) -> false, checks, caller);
+		return change(validateAndGetId(key, requested), caller, (found, isLastTry) -> {
+			// Plan first, so that a caller without permission learns nothing of the
+			// instance.
+			RegistrationPlan plan = planner.plan(found, isLastTry);
+			ClientData before = found.client();
+			if (before != null && found.isCreatedTogether()) {
+				requireReplaceable.accept(before.fields(), before.checks());
+			}
+			return plan;
+		});
 	}
 
 	/**

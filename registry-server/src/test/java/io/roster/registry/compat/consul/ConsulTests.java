@@ -121,6 +121,44 @@ class ConsulTests extends AbstractServerTests {
 		await().atMost(BOUND).until(() -> !checksInState("any").contains("co-state"));
 	}
 
+	@Test
+	void aSecondClientWithTheSameIdBehindAProxyIsRefusedUntilTheFirstHasFailed() throws Exception {
+		String body = "{\"Name\":\"co-twin\",\"Address\":\"%s\",\"Port\":8080,\"Check\":{\"TTL\":\"10m\"}}";
+		assertThat(registerThroughProxy("192.0.2.1", body.formatted("192.0.2.1")).statusCode()).isEqualTo(200);
+		HttpResponse<String> second = registerThroughProxy("192.0.2.2", body.formatted("192.0.2.2"));
+		assertThat(second.statusCode()).isEqualTo(400);
+		assertThat(second.body()).contains("192.0.2.1", "'co-twin'", "server.forward-headers-strategy=native");
+		assertThat(listed("co-twin").get("address").asString()).isEqualTo("192.0.2.1");
+
+		put("/v1/agent/check/fail/service:co-twin", 200);
+		assertThat(registerThroughProxy("192.0.2.2", body.formatted("192.0.2.2")).statusCode()).isEqualTo(200);
+		await().atMost(BOUND).until(() -> listed("co-twin").get("address").asString().equals("192.0.2.2"));
+		put("/v1/agent/service/deregister/co-twin", 200);
+		assertThat(registerThroughProxy("192.0.2.1", body.formatted("192.0.2.1")).statusCode()).isEqualTo(200);
+		put("/v1/agent/service/deregister/co-twin", 200);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			192.0.2.1           | "Address":"192.0.2.1","Port":1 | "Address":"192.0.2.1","Port":2,"Tags":["a"] | 200
+			192.0.2.1           | "Address":"192.0.2.1","Port":1 | "Address":"192.0.2.9","Port":1              | 200
+			192.0.2.1, 10.0.0.1 | "Port":1                       | "Port":2                                    | 200
+			192.0.2.2           | "Address":"192.0.2.1","Port":1 | "Address":"192.0.2.1","Port":1              | 200
+			192.0.2.2           | "Address":"192.0.2.1","Port":1 | "Address":"192.0.2.2","Port":1              | 400
+			192.0.2.2           | "Port":1                       | "Port":1                                    | 400
+			""")
+	void behindAProxyOnlyAnotherInstanceIsRefused(String secondClient, String first, String second, int status)
+			throws Exception {
+		String body = "{\"Name\":\"co-again\",%s}";
+		assertThat(registerThroughProxy("192.0.2.1", body.formatted(first)).statusCode()).isEqualTo(200);
+		assertThat(registerThroughProxy(secondClient, body.formatted(second)).statusCode()).isEqualTo(status);
+		put("/v1/agent/service/deregister/co-again", 200);
+	}
+
+	private HttpResponse<String> registerThroughProxy(String client, String body) throws Exception {
+		return this.api.send("PUT", "/v1/agent/service/register", body, "X-Forwarded-For", client);
+	}
+
 	private String checksInState(String state) throws Exception {
 		return this.api.json("/v1/health/state/" + state).toString();
 	}

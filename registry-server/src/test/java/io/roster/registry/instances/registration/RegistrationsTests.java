@@ -380,7 +380,9 @@ class RegistrationsTests {
 		assertThat(written("checked")).isEqualTo(InstanceStatus.OUT_OF_SERVICE);
 		check(key, (checks) -> List.of(checks.get(0).withResult(HealthCheck.State.PASSING, "")));
 		assertThat(written("checked")).isEqualTo(InstanceStatus.UP);
-		one.registrations.register(key, said, (before) -> List.of(check.withResultOf(before.get(0))), Replica.ANYBODY)
+		one.registrations
+			.register(key, said, (before) -> List.of(check.withResultOf(before.get(0))), (fields, checks) -> {
+			}, Replica.ANYBODY)
 			.get(30, TimeUnit.SECONDS);
 		assertThat(written("checked")).isEqualTo(InstanceStatus.UP);
 	}
