@@ -73,13 +73,27 @@ spec:
 {{ include "roster.secretName" (dict "root" . "suffix" "backup") }}
 {{- end }}
 
-{{- /* Renders the script of the CronJob. The command writes a file "….part", and renames it when it is complete. */}}
+{{- /*
+Renders the script of the CronJob. The command writes a file "….part", and renames it when it is complete.
+
+An old backup is deleted only if the next one is from the same installation. Otherwise all data was lost between the two,
+or one of them cannot be read. Five such backups are kept: the largest, because repeated losses leave empty ones.
+*/}}
 {{- define "roster.backUp" -}}
 set -e
+installation() { roster inspect --json "$1" | grep -o '"installedAt": *"[^"]*"'; }
 rm -f roster-*.part
 roster backup "roster-$(date -u +%Y-%m-%dT%H%M%SZ).snapshot"
-printf '%s\n' roster-????-??-??T??????Z.snapshot | sort -r | tail -n +{{ add1 .Values.backup.keep }} |
-  while read -r file; do rm -v "$file"; done
+set -- roster-????-??-??T??????Z.snapshot
+while [ $# -gt {{ int .Values.backup.keep }} ]; do
+  if old=$(installation "$1") && [ "$old" = "$(installation "$2")" ]; then
+    rm -v "$1"
+  else
+    mv -v "$1" "before-loss-$1"
+  fi
+  shift
+done
+ls -S | grep '^before-loss-roster-.*Z\.snapshot$' | tail -n +6 | while read -r file; do rm -v "$file"; done
 {{- end }}
 
 {{- /* Renders the template of a pod that runs a script in the folder of the backups. Arguments: root, script. */}}

@@ -12,16 +12,21 @@ import java.util.zip.Adler32;
 import java.util.zip.CheckedInputStream;
 import java.util.zip.GZIPInputStream;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A summary of a backup file. A backup is a snapshot in ZooKeeper's format
  * ({@code FileSnap}), optionally compressed with gzip.
  *
  * @param znodes the number of znodes in the backup
  * @param lastChange the latest modification time of any znode
+ * @param installedAt the creation time of {@code /roster}, or {@code null} if the backup
+ * lacks this znode. The time identifies an installation: it changes only if all data is
+ * lost
  * @param isServerSnapshot whether the snapshot was written by a ZooKeeper server, which
  * keeps a separate transaction log
  */
-record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
+record BackupSummary(int znodes, Instant lastChange, @Nullable Instant installedAt, boolean isServerSnapshot) {
 
 	/**
 	 * The first four bytes of a snapshot, "ZKSN".
@@ -68,10 +73,15 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 		skipAcls(in);
 		int znodes = 0;
 		long lastChange = 0;
+		Instant installedAt = null;
 		for (String path = readString(in); !path.equals("/"); path = readString(in)) {
 			int size = Math.max(0, in.readInt());
-			// Skip the data, the ACL reference, czxid, mzxid and ctime.
-			in.skipNBytes(size + 4L * Long.BYTES);
+			// Skip the data, the ACL reference, czxid and mzxid.
+			in.skipNBytes(size + 3L * Long.BYTES);
+			long created = in.readLong();
+			if (path.equals("/roster")) {
+				installedAt = Instant.ofEpochMilli(created);
+			}
 			lastChange = Math.max(lastChange, in.readLong());
 			// Skip the three versions, the ephemeral owner and pzxid.
 			in.skipNBytes(3 * Integer.BYTES + 2 * Long.BYTES);
@@ -84,7 +94,7 @@ record BackupSummary(int znodes, Instant lastChange, boolean isServerSnapshot) {
 			throw new IOException("its checksum is wrong");
 		}
 		boolean writtenByServer = sessions > 0 || in.read() >= 0;
-		return new BackupSummary(znodes, Instant.ofEpochMilli(lastChange), writtenByServer);
+		return new BackupSummary(znodes, Instant.ofEpochMilli(lastChange), installedAt, writtenByServer);
 	}
 
 	private static void skipAcls(DataInputStream in) throws IOException {

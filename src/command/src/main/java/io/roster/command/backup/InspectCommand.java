@@ -59,6 +59,9 @@ public final class InspectCommand extends Subcommand implements Runnable {
 		JsonObject json = new JsonObject();
 		json.put("znodes", backup.znodes());
 		json.put("lastChange", backup.lastChange().toString());
+		if (backup.installedAt() != null) {
+			json.put("installedAt", backup.installedAt().toString());
+		}
 		if (this.list) {
 			json.put("paths", this.paths);
 		}

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -42,6 +43,11 @@ public final class InstalledCommand {
 		this.program = program;
 		this.environment = environment;
 		this.input = input;
+	}
+
+	/** Returns the folder to put on the {@code PATH} of a script. */
+	public Path folder() {
+		return Objects.requireNonNull(this.program.getParent());
 	}
 
 	/** The same command with further environment variables. */

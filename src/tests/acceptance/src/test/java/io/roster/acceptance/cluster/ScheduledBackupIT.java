@@ -68,7 +68,8 @@ class ScheduledBackupIT {
 		String schedule = BACKUP.block("Schedule backups on Kubernetes", "backup.schedule");
 		run(schedule, COMMAND, "roster config set shop greeting saved");
 		run(BACKUP.block(GET, "create job"),
-				"k exec job/backup-files -- touch %s %s %2$s-1.part mine.snapshot".formatted(OLDEST, OLD),
+				"k exec job/backup-files -- sh -c 'roster backup %s && cp %1$s %s && touch %2$s-1.part mine.snapshot'"
+					.formatted(OLDEST, OLD),
 				"k delete job backup-files");
 		runTheCronJobOnce();
 
