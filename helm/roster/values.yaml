@@ -390,7 +390,7 @@ backup:
 
   # Persistent volume for the backups. "helm uninstall" keeps it.
   storage:
-    # Size of the volume. It needs room for one backup more than it keeps.
+    # Size of the volume. It needs room for one backup more than it keeps, and for up to five of lost data.
     size: 8Gi
 
     # StorageClass of the volume. If empty, the cluster's default class is used.
