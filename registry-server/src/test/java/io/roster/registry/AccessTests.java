@@ -73,6 +73,7 @@ class AccessTests {
 	static void configure(DynamicPropertyRegistry properties) {
 		properties.add("spring.cloud.zookeeper.connect-string", ensemble::connectString);
 		properties.add("roster.console.lock-service", () -> "");
+		properties.add("roster.zookeeper.shared-roots", () -> "team");
 		for (String property : TestKey.properties(viewer, client, stranger, operator)) {
 			add(properties, property);
 		}

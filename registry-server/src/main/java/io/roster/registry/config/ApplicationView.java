@@ -1,9 +1,14 @@
 package io.roster.registry.config;
 
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.usage.UsageView;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -22,5 +27,24 @@ record ApplicationView(
 		@Schema(description = "How many running instances import these properties, or do not report",
 				example = "3") int instances,
 		@Schema(description = "A similar name that instances have, if this one has none",
-				example = "bikesvc") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nearest) {
+				example = "bikesvc") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nearest)
+		implements
+			Maskable {
+
+	@Override
+	public ApplicationView maskedFor(SecretAccess access) {
+		if (!access.masks(this.application)) {
+			return this;
+		}
+		Map<String, String> values = new HashMap<>();
+		this.properties.forEach((key, property) -> values.put(key, property.value()));
+		ReportedReasons reasons = new ReportedReasons(values);
+		SortedMap<String, PropertyView> shown = new TreeMap<>(this.properties);
+		shown.replaceAll((key, property) -> property.maskedFor(access, reasons::mask));
+		SortedMap<String, UsageView> shownDeleted = new TreeMap<>(this.deleted);
+		shownDeleted.replaceAll((key, usage) -> usage.withReasons(reasons::mask));
+		return new ApplicationView(this.revision, this.stale, this.ageMs, this.application, shown, shownDeleted,
+				this.instances, this.nearest);
+	}
+
 }

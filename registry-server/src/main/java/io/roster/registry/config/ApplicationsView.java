@@ -4,6 +4,8 @@ import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.usage.MissedValuesView;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -19,7 +21,17 @@ record ApplicationsView(
 		@Schema(description = "The applications with properties, by name") List<Application> applications,
 		RefusalsView refused, MissedValuesView missed,
 		@Schema(description = "The application that was selected, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable ApplicationView selected,
-		@Schema(description = "The result of the search, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FoundProperties found) {
+		@Schema(description = "The result of the search, if any") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FoundProperties found)
+		implements
+			Maskable {
+
+	@Override
+	public ApplicationsView maskedFor(SecretAccess access) {
+		return new ApplicationsView(this.revision, this.stale, this.ageMs, this.applications,
+				this.refused.maskedFor(access), this.missed,
+				(this.selected != null) ? this.selected.maskedFor(access) : null,
+				(this.found != null) ? this.found.maskedFor(access) : null);
+	}
 
 	/**
 	 * An application and the number of its stored properties.

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -32,7 +33,7 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @Tag(name = "Configuration",
 		description = "Configuration that running applications receive immediately, in the layout of "
-				+ "spring-cloud-zookeeper-config. Do not store secrets: every viewer can read the values.")
+				+ "spring-cloud-zookeeper-config. Only an operator gets secrets, and others get a mask.")
 @RestController
 @RequestMapping("/api/v1/config")
 @RequiredArgsConstructor
@@ -54,9 +55,11 @@ class ConfigController {
 			@Parameter(description = "Also return the properties of this application.",
 					example = "bikesvc") @RequestParam(required = false) @Nullable String selected,
 			@Parameter(description = "Also return the properties whose key or value contains this text, in any case.",
-					example = "redis") @RequestParam(required = false) @Nullable String search) {
+					example = "redis") @RequestParam(required = false) @Nullable String search,
+			HttpServletRequest request) {
 		String valid = (selected != null) ? PropertyKey.requireValidApplication(selected) : null;
-		return this.reads.respond((isBehind) -> this.views.applications(valid, search, isBehind));
+		SecretAccess access = SecretAccess.of(request);
+		return this.reads.respond((isBehind) -> this.views.applications(valid, search, access, isBehind));
 	}
 
 	/**
@@ -107,8 +110,10 @@ class ConfigController {
 		this.rules.validate(edits);
 		this.rules.requireNoFile(valid, value);
 		Author author = Author.of(request, body.reason());
+		Boolean masked = edits.get(0).carriesMask() ? true : null;
 		return this.writer.write(edits, author).thenApply((step) -> {
-			var view = new PropertyView(value, step.version(), author.by(), author.reason(), step.at(), null, null);
+			var view = new PropertyView(value, step.version(), author.by(), author.reason(), step.at(), null, null,
+					masked, valid);
 			return ResponseEntity.ok().eTag("\"" + step.version() + "\"").body(view);
 		});
 	}

@@ -264,6 +264,18 @@ public class ConfigTree {
 		return withoutKafka(this.values.snapshot());
 	}
 
+	/**
+	 * Returns whether a znode is one of Kafka's in the root of the configuration. Any
+	 * znode there may be, until the mirrors are loaded.
+	 */
+	public boolean mayBelongToKafka(String path) {
+		if (!ZnodeRoots.isBelow(path, root())) {
+			return false;
+		}
+		OwnValues own = values();
+		return !own.loaded() || own.belongsToKafka(path);
+	}
+
 	private OwnValues withoutKafka(Snapshot all) {
 		Set<String> kafkaFolders = Set.of();
 		if (!this.isOwnEnsemble) {
@@ -302,10 +314,10 @@ public class ConfigTree {
 		for (PropertyVersion candidate : recorded) {
 			if (candidate.version().equals(nodes.version()) && candidate.by() != null) {
 				return new PropertyVersion(nodes.version(), nodes.value(), candidate.by(), candidate.reason(),
-						candidate.reversal(), writtenAt, true);
+						candidate.reversal(), writtenAt, true, null);
 			}
 		}
-		return new PropertyVersion(nodes.version(), nodes.value(), null, null, null, writtenAt, true);
+		return new PropertyVersion(nodes.version(), nodes.value(), null, null, null, writtenAt, true, null);
 	}
 
 	private List<PropertyVersion> getRecordedVersions(PropertyKey key) {
@@ -342,8 +354,8 @@ public class ConfigTree {
 			String version = (entry.version() != null) ? entry.version() : Long.toString(node.czxid());
 			long at = (entry.at() != null) ? entry.at() : stat.getCtime();
 			return new PropertyVersion(Long.toString(Long.parseLong(version)), entry.value(), entry.by(),
-					Reversal.reasonOf(entry.reason()), Reversal.markOf(entry.reason()), Instant.ofEpochMilli(at),
-					false);
+					Reversal.reasonOf(entry.reason()), Reversal.markOf(entry.reason()), Instant.ofEpochMilli(at), false,
+					null);
 		}
 		catch (JacksonException | NumberFormatException ex) {
 			log.debug("Ignoring {}, which is not a valid history record", node.path(), ex);

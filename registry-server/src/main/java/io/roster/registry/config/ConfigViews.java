@@ -15,6 +15,7 @@ import io.roster.registry.config.usage.RefusedValue;
 import io.roster.registry.config.usage.Reports;
 import io.roster.registry.config.usage.Usage;
 import io.roster.registry.config.usage.UsageView;
+import io.roster.registry.shared.secrets.SecretAccess;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -48,10 +49,12 @@ public class ConfigViews {
 	 * values are not loaded yet.
 	 * @param selected an application whose properties to include, or {@code null}
 	 * @param search a text to find in the keys and values, or {@code null}
+	 * @param access decides whether the search sees secrets
 	 * @param isBehind whether catching up has failed, so that the view must be marked as
 	 * stale
 	 */
-	ApplicationsView applications(@Nullable String selected, @Nullable String search, boolean isBehind) {
+	ApplicationsView applications(@Nullable String selected, @Nullable String search, SecretAccess access,
+			boolean isBehind) {
 		Snapshot snapshot = this.tree.requireLoadedValues();
 		List<ApplicationsView.Application> applications = snapshot.children(this.tree.root())
 			.stream()
@@ -63,7 +66,8 @@ public class ConfigViews {
 		long ageMs = this.tree.ageMillis();
 		RefusalsView refusals = refusals();
 		ApplicationView selectedView = (selected != null) ? application(selected, isBehind) : null;
-		FoundProperties found = (search != null) ? FoundProperties.search(snapshot, this.tree.root(), search) : null;
+		FoundProperties found = (search != null) ? FoundProperties.search(snapshot, this.tree.root(), search, access)
+				: null;
 		return new ApplicationsView(Long.toString(snapshot.revision()), stale, ageMs, applications, refusals,
 				this.reports.findMissedValues(), selectedView, found);
 	}
@@ -80,12 +84,13 @@ public class ConfigViews {
 		ContextUsage contextUsage = this.usage.forContext(application);
 		SortedMap<String, PropertyView> properties = new TreeMap<>();
 		this.tree.getProperties(application).forEach((key, nodes) -> {
-			PropertyVersion current = this.tree.getCurrentVersion(new PropertyKey(application, key), nodes);
+			PropertyKey property = new PropertyKey(application, key);
+			PropertyVersion current = this.tree.getCurrentVersion(property, nodes);
 			long version = Long.parseLong(current.version());
 			UsageView use = contextUsage.getUsage(key, version);
 			UsageView warned = FileSelection.warning(application, key).map(use::withWarning).orElse(use);
 			properties.put(key, new PropertyView(nodes.value(), current.version(), current.by(), current.reason(),
-					current.at(), contextUsage.findRefusal(key, version), warned));
+					current.at(), contextUsage.findRefusal(key, version), warned, null, property));
 		});
 		boolean stale = isBehind || this.tree.isStale();
 		long ageMs = this.tree.ageMillis();
@@ -131,15 +136,25 @@ public class ConfigViews {
 		Snapshot snapshot = this.tree.values();
 		List<RefusedValue> all = snapshot.loaded() ? this.reports.findRefusedValues() : List.of();
 		Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
+		Map<String, ReportedReasons> reasons = new HashMap<>();
 		List<RefusalsView.Refused> listed = new ArrayList<>();
 		for (RefusedValue value : all.subList(0, Math.min(all.size(), MAX_LISTED_REFUSALS))) {
 			Map<String, PropertyNodes> properties = stored.computeIfAbsent(this.tree.pathOf(value.application()),
 					(path) -> PropertyNodes.findBelow(snapshot, path));
 			boolean isDeleted = !properties.containsKey(value.key());
-			listed.add(new RefusalsView.Refused(value.application(), value.key(), isDeleted, value.instances(),
-					value.reason()));
+			String reason = value.reason();
+			ReportedReasons ofApplication = reasons.computeIfAbsent(value.application(),
+					(name) -> reasonsOf(properties));
+			listed.add(new RefusalsView.Refused(value.application(), value.key(), isDeleted, value.instances(), reason,
+					(reason != null) ? ofApplication.mask(reason) : null));
 		}
 		return new RefusalsView(all.size(), List.copyOf(listed));
+	}
+
+	private static ReportedReasons reasonsOf(Map<String, PropertyNodes> properties) {
+		Map<String, String> values = new HashMap<>();
+		properties.forEach((key, nodes) -> values.put(key, nodes.value()));
+		return new ReportedReasons(values);
 	}
 
 }

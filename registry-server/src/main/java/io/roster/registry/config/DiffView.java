@@ -8,9 +8,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.file.ConfigFile;
 import io.roster.registry.config.file.FileFormat;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
+import io.roster.registry.shared.secrets.SecretAccess.Shown;
+import io.roster.registry.shared.secrets.SecretRule;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -22,7 +27,8 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		@Schema(description = "What is stored as it is in the file") List<Line> unchanged,
 		@Schema(description = "What acts differently than in Spring Cloud Config Server",
 				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings,
-		@Schema(description = "The format in which the file was read. Only with checkProperties") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FileFormat format) {
+		@Schema(description = "The format in which the file was read. Only with checkProperties") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FileFormat format,
+		@JsonIgnore String application) implements Maskable {
 
 	/**
 	 * Compares a file with the stored values. A stored property that the file lacks is
@@ -30,7 +36,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * spelling or a shorter list.
 	 */
 	static DiffView compare(String application, ConfigFile file, ConfigTree tree) {
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null, application);
 		file.profiles().forEach((name, values) -> {
 			Predicate<String> isReplaced = file.replacedBy(values.keySet());
 			diff.addProfile(application, name, values, tree, isReplaced);
@@ -46,7 +52,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
 		profiles.addAll(storedProfiles(application, tree));
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null, application);
 		for (String name : profiles) {
 			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), tree, (key) -> true);
 		}
@@ -64,11 +70,17 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	}
 
 	DiffView withWarnings(List<String> messages) {
-		return new DiffView(this.changes, this.unchanged, messages, this.format);
+		return new DiffView(this.changes, this.unchanged, messages, this.format, this.application);
 	}
 
 	DiffView withFormat(@Nullable FileFormat format) {
-		return new DiffView(this.changes, this.unchanged, this.warnings, format);
+		return new DiffView(this.changes, this.unchanged, this.warnings, format, this.application);
+	}
+
+	@Override
+	public DiffView maskedFor(SecretAccess access) {
+		return new DiffView(Line.maskAll(this.changes, this.application, access),
+				Line.maskAll(this.unchanged, this.application, access), this.warnings, this.format, this.application);
 	}
 
 	/**
@@ -89,12 +101,11 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	private void addLine(@Nullable String profile, String key, @Nullable PropertyNodes stored, @Nullable String value) {
 		String before = (stored != null) ? stored.value() : null;
 		String version = (stored != null) ? stored.version() : Precondition.NO_VERSION;
-		Line line = new Line(profile, key, before, value, version);
-		if (Objects.equals(before, value)) {
-			this.unchanged.add(line);
+		if (Objects.equals(before, value) || (value != null && SecretRule.standsFor(key, value, before))) {
+			this.unchanged.add(new Line(profile, key, before, before, version, null));
 		}
 		else {
-			this.changes.add(line);
+			this.changes.add(new Line(profile, key, before, value, version, null));
 		}
 	}
 
@@ -116,7 +127,16 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 			@Schema(example = "ride.price") String key,
 			@Schema(description = "Missing for a new property", example = "2.50") @Nullable String before,
 			@Schema(description = "Missing for a deletion", example = "2.75") @Nullable String value,
-			@Schema(description = "The current version, 0 for none", example = "4294967311") String version) {
+			@Schema(description = "The current version, 0 for none", example = "4294967311") String version,
+			@Schema(description = SecretAccess.MASKED) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean masked) {
+
+		/** Returns the lines of an application as the caller may see them. */
+		public static List<Line> maskAll(List<Line> lines, String application, SecretAccess access) {
+			return lines.stream().map((line) -> {
+				Shown shown = access.show(application, line.key, line.before, line.value);
+				return new Line(line.profile, line.key, shown.before(), shown.value(), line.version, shown.masked());
+			}).toList();
+		}
 
 		/**
 		 * Converts the line to an edit without a precondition. Does not validate the key.

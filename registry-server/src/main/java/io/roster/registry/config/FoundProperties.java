@@ -11,6 +11,9 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.registry.shared.changes.ChangeLogEntry;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
+import io.roster.registry.shared.secrets.SecretRule;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -19,25 +22,31 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "FoundProperties", description = "The properties whose key or value contains a text.")
 record FoundProperties(@Schema(description = "The number of all matches", example = "1") int total,
-		@Schema(description = "The first 200, and the first of each further application") List<Match> properties) {
+		@Schema(description = "The first 200, and the first of each further application") List<Match> properties)
+		implements
+			Maskable {
 
 	private static final int MAX_LISTED = 200;
 
 	/** The number of characters that an excerpt has on each side of the match. */
 	private static final int MARGIN = 40;
 
-	/** Searches the keys and the values, ignoring case and surrounding blanks. */
-	static FoundProperties search(Snapshot values, String root, String text) {
+	/**
+	 * Searches the keys and the values as the caller sees them, ignoring case and
+	 * surrounding blanks.
+	 */
+	static FoundProperties search(Snapshot values, String root, String text, SecretAccess access) {
 		String wanted = text.strip().toLowerCase(Locale.ROOT);
 		Pattern literal = Pattern.compile(text.strip(),
 				Pattern.LITERAL | Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE);
 		List<Match> matches = new ArrayList<>();
 		for (Node application : values.children(root)) {
 			PropertyNodes.findBelow(values, application.path()).forEach((key, nodes) -> {
-				String value = nodes.value();
+				String stored = nodes.value();
+				String value = access.masks(application.name()) ? SecretRule.mask(key, stored) : stored;
 				if (key.toLowerCase(Locale.ROOT).contains(wanted) || value.toLowerCase(Locale.ROOT).contains(wanted)) {
 					matches.add(new Match(application.name(), key, ChangeLogEntry.truncate(value),
-							excerpt(value, literal)));
+							excerpt(value, literal), value.equals(stored) ? null : true));
 				}
 			});
 		}
@@ -49,6 +58,16 @@ record FoundProperties(@Schema(description = "The number of all matches", exampl
 			}
 		}
 		return new FoundProperties(matches.size(), listed);
+	}
+
+	/** The search has already masked the values. */
+	@Override
+	public FoundProperties maskedFor(SecretAccess access) {
+		this.properties.stream()
+			.filter((match) -> match.masked() != null)
+			.forEach((match) -> access
+				.requireMaskAccepted(new PropertyKey(match.application(), match.key()).toString()));
+		return this;
 	}
 
 	/**
@@ -71,7 +90,8 @@ record FoundProperties(@Schema(description = "The number of all matches", exampl
 			@Schema(example = "ride.price") String key,
 			@Schema(description = "The first 100 characters", example = "2.75") @Nullable String value,
 			@Schema(description = "The text around the match. Only if the match is later in the value",
-					example = "…db-2.example.com…") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String excerpt) {
+					example = "…db-2.example.com…") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String excerpt,
+			@Schema(description = SecretAccess.MASKED) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean masked) {
 	}
 
 }

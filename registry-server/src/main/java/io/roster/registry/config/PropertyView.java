@@ -1,10 +1,17 @@
 package io.roster.registry.config;
 
 import java.time.Instant;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.usage.RefusalView;
 import io.roster.registry.config.usage.UsageView;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
+import io.roster.registry.shared.secrets.SecretAccess.Shown;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -20,5 +27,21 @@ record PropertyView(@Schema(description = "The value", example = "2.50") String 
 		@Schema(description = "Why, null if no reason was given", example = "new tariff") @Nullable String reason,
 		@Schema(description = "When, by the ensemble's clock") Instant at,
 		@Schema(description = "Missing if no running instance refuses the value") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable RefusalView refused,
-		@Schema(description = "Missing in the answer to a write") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UsageView usage) {
+		@Schema(description = "Missing in the answer to a write") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable UsageView usage,
+		@Schema(description = SecretAccess.MASKED) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean masked,
+		@JsonIgnore PropertyKey key) implements Maskable {
+
+	@Override
+	public PropertyView maskedFor(SecretAccess access) {
+		return maskedFor(access, new ReportedReasons(Map.of())::mask);
+	}
+
+	PropertyView maskedFor(SecretAccess access, UnaryOperator<String> reasons) {
+		Shown shown = access.show(this.key.application(), this.key.key(), null, this.value);
+		return new PropertyView(Objects.requireNonNull(shown.value()), this.version, this.by, this.reason, this.at,
+				(this.refused != null) ? this.refused.withReasons(reasons) : null,
+				(this.usage != null) ? this.usage.withReasons(reasons) : null,
+				(this.masked != null) ? this.masked : shown.masked(), this.key);
+	}
+
 }

@@ -2,7 +2,10 @@ package io.roster.registry.config;
 
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +14,12 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "ConfigurationRefusals", description = "The values and deletions that running instances refuse.")
 public record RefusalsView(@Schema(description = "How many there are", example = "1") int count,
-		@Schema(description = "Up to 20 of them") List<Refused> properties) {
+		@Schema(description = "Up to 20 of them") List<Refused> properties) implements Maskable {
+
+	@Override
+	public RefusalsView maskedFor(SecretAccess access) {
+		return new RefusalsView(this.count, this.properties.stream().map((each) -> each.maskedFor(access)).toList());
+	}
 
 	/**
 	 * A property whose value or deletion is refused.
@@ -22,7 +30,17 @@ public record RefusalsView(@Schema(description = "How many there are", example =
 			@Schema(description = "Whether the property is no longer stored") boolean deleted,
 			@Schema(description = "How many instances refuse it", example = "2") int instances,
 			@Schema(description = "The reason of one of them",
-					example = "'3,20' is not a number") @Nullable String reason) {
+					example = "'3,20' is not a number") @Nullable String reason,
+			@JsonIgnore @Nullable String maskedReason) {
+
+		Refused maskedFor(SecretAccess access) {
+			if (!access.masks(this.application)) {
+				return this;
+			}
+			return new Refused(this.application, this.key, this.deleted, this.instances, this.maskedReason,
+					this.maskedReason);
+		}
+
 	}
 
 }

@@ -87,15 +87,15 @@ final class Transaction {
 		this.recordedReason = (reversal != null) ? reversal.mark(author.reason()) : author.reason();
 		this.snapshot = tree.requireLoadedValues();
 		this.values = new ValueOperations(this.snapshot, znodes);
-		edits.forEach(this::add);
+		edits.forEach((edit) -> add(edit, reversal != null));
 		this.guards.addAll(guard.toChecks(tree.records()));
 		for (String context : edits.stream().map((edit) -> edit.key().application()).distinct().toList()) {
 			StepGuard.announceStep(tree.records(), context).ifPresent(this.guards::add);
 		}
 	}
 
-	private void add(Edit edit) {
-		PropertyKey key = edit.key();
+	private void add(Edit requested, boolean isFromHistory) {
+		PropertyKey key = requested.key();
 		String context = this.tree.pathOf(key.application());
 		if (this.snapshot.isReservedForKafka(key)) {
 			throw new InvalidRequestException("application",
@@ -106,7 +106,9 @@ final class Transaction {
 			.computeIfAbsent(context, (path) -> PropertyNodes.findBelow(this.snapshot, path))
 			.get(key.key());
 		String currentVersion = (before != null) ? before.version() : null;
-		checkPrecondition(edit, currentVersion);
+		checkPrecondition(requested, currentVersion);
+		String storedValue = (before != null) ? before.value() : null;
+		Edit edit = isFromHistory ? requested : requested.unmasked(storedValue);
 		String path = (before != null) ? before.node().path() : context + "/" + key.znodeName();
 		if (edit.value() != null) {
 			this.values.write(path, edit.value());

@@ -6,6 +6,8 @@ import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.instances.history.HistoryEvent;
+import io.roster.registry.shared.secrets.SecretAccess;
+import io.roster.registry.shared.secrets.SecretAccess.Shown;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,10 +32,25 @@ import org.jspecify.annotations.Nullable;
  * @param placeCount the total number of places
  * @param minutes the event counts for the last hour of the line, by minute since the
  * epoch
+ * @param masked {@code true} if a value is masked, and otherwise {@code null}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Activity(String id, String kind, List<String> subject, String change, @Nullable String cause,
 		@Nullable String principal, @Nullable String reason, HistoryEvent.@Nullable Reason failure,
 		@Nullable String before, @Nullable String value, int count, Instant since, Instant at,
-		Map<String, Integer> places, int placeCount, Map<Long, Integer> minutes) {
+		Map<String, Integer> places, int placeCount, Map<Long, Integer> minutes, @Nullable Boolean masked) {
+
+	/** The kind of a line whose subject is an application and its property. */
+	static final String CONFIG = "config";
+
+	Activity maskedFor(SecretAccess access) {
+		if (!this.kind.equals(CONFIG)) {
+			return this;
+		}
+		Shown shown = access.showTruncated(this.subject.get(0), this.subject.get(1), this.before, this.value);
+		return new Activity(this.id, this.kind, this.subject, this.change, this.cause, this.principal, this.reason,
+				this.failure, shown.before(), shown.value(), this.count, this.since, this.at, this.places,
+				this.placeCount, this.minutes, shown.masked());
+	}
+
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Set;
 
 import io.roster.http.stream.StreamEvent;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
 
 /**
  * The difference between two states of the activity feed, sent as the data of an
@@ -13,7 +15,7 @@ import io.roster.http.stream.StreamEvent;
  * @param changed the new and changed lines
  * @param gone the ids of the removed lines
  */
-public record ActivityDelta(List<Activity> changed, List<String> gone) {
+public record ActivityDelta(List<Activity> changed, List<String> gone) implements Maskable {
 
 	/**
 	 * Computes the difference between two states of the feed.
@@ -42,6 +44,11 @@ public record ActivityDelta(List<Activity> changed, List<String> gone) {
 	 */
 	public StreamEvent toEvent() {
 		return new StreamEvent("activity", null, () -> this);
+	}
+
+	@Override
+	public ActivityDelta maskedFor(SecretAccess access) {
+		return new ActivityDelta(this.changed.stream().map((line) -> line.maskedFor(access)).toList(), this.gone);
 	}
 
 }

@@ -18,9 +18,9 @@ import io.roster.registry.ensemble.members.EnsembleMonitor;
 import io.roster.registry.ensemble.members.MemberChange;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
+import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
-import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeView;
 import org.jspecify.annotations.Nullable;
 
@@ -103,8 +103,8 @@ class ActivityFeed implements ConsoleFeed {
 
 	private static ActivityEvent toActivityEvent(ConfigChange change) {
 		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
-		return new ActivityEvent("config", List.of(change.application(), change.key()), type, null, null, change.at(),
-				change.by(), change.reason(), null, ChangeLogEntry.truncate(change.before()),
+		return new ActivityEvent(Activity.CONFIG, List.of(change.application(), change.key()), type, null, null,
+				change.at(), change.by(), change.reason(), null, ChangeLogEntry.truncate(change.before()),
 				ChangeLogEntry.truncate(change.value()));
 	}
 

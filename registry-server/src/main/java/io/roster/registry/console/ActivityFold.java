@@ -131,7 +131,7 @@ public final class ActivityFold {
 			return new Activity(String.join(" ", this.newest.key()) + " " + this.oldest.at(), this.newest.kind(),
 					this.newest.subject(), this.newest.change(), this.newest.cause(), this.newest.principal(),
 					this.newest.reason(), this.newest.failure(), this.oldest.before(), this.newest.value(), this.count,
-					this.oldest.at(), this.newest.at(), topPlaces, this.places.size(), this.minutes);
+					this.oldest.at(), this.newest.at(), topPlaces, this.places.size(), this.minutes, null);
 		}
 
 	}

@@ -12,6 +12,8 @@ import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.ChangeView;
 import io.roster.registry.shared.changes.Retention;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -63,7 +65,13 @@ class ChangesFeed implements ConsoleFeed {
 	 *
 	 * @param changes the changes, newest first
 	 */
-	record Changes(List<ChangeView> changes) {
+	record Changes(List<ChangeView> changes) implements Maskable {
+
+		@Override
+		public Changes maskedFor(SecretAccess access) {
+			return new Changes(this.changes.stream().map((change) -> change.maskedFor(access)).toList());
+		}
+
 	}
 
 }

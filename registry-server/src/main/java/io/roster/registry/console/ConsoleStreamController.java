@@ -8,9 +8,11 @@ import io.roster.coordination.Subscription;
 import io.roster.http.stream.EventStreams;
 import io.roster.http.stream.StreamEvent;
 import io.roster.http.stream.StreamSource;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
+import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -49,14 +51,17 @@ class ConsoleStreamController {
 					+ "begins with the complete state.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	SseEmitter stream(@Parameter(hidden = true) @RequestHeader(name = HttpHeaders.AUTHORIZATION,
-			required = false) @Nullable String authorization) {
+			required = false) @Nullable String authorization, HttpServletRequest request) {
+		SecretAccess access = SecretAccess.of(request).forStream();
 		return this.streams.open(new StreamSource() {
 
 			@Override
 			public Runnable subscribe(Consumer<StreamEvent> events) {
+				Consumer<StreamEvent> masking = (event) -> events
+					.accept(new StreamEvent(event.name(), event.id(), () -> access.apply(event.data().get())));
 				List<Subscription> subscriptions = new ArrayList<>();
 				for (ConsoleFeed feed : ConsoleStreamController.this.feeds) {
-					subscriptions.add(feed.subscribe(authorization, events));
+					subscriptions.add(feed.subscribe(authorization, masking));
 				}
 				return () -> subscriptions.forEach(Subscription::close);
 			}

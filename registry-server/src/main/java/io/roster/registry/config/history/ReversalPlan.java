@@ -9,6 +9,7 @@ import io.roster.registry.config.Edit;
 import io.roster.registry.config.Precondition;
 import io.roster.registry.config.PropertyKey;
 import io.roster.registry.config.PropertyNodes;
+import io.roster.registry.shared.secrets.SecretAccess;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -19,6 +20,8 @@ import org.springframework.util.DigestUtils;
  */
 final class ReversalPlan {
 
+	private final String application;
+
 	private final Step step;
 
 	private final int stored;
@@ -28,6 +31,7 @@ final class ReversalPlan {
 	private final List<DiffView.Line> lines = new ArrayList<>();
 
 	ReversalPlan(ApplicationHistory history, Step step) {
+		this.application = history.application();
 		this.step = step;
 		this.stored = (int) history.properties().stream().filter((each) -> each.current() != null).count();
 	}
@@ -41,7 +45,7 @@ final class ReversalPlan {
 			String version = (current != null) ? current.version() : Precondition.NO_VERSION;
 			this.edits.add(new Edit(key, value, Precondition.ofVersion("version", version)));
 			this.lines.add(new DiffView.Line(PropertyKey.profileOf(key.application()), key.key(), storedValue, value,
-					version));
+					version, null));
 		}
 	}
 
@@ -62,9 +66,13 @@ final class ReversalPlan {
 		return this.lines;
 	}
 
-	/** Returns a checksum of the lines. */
+	/**
+	 * Returns a checksum of the lines. It omits their secrets, or a viewer could test a
+	 * guess with it. The version of a line identifies its stored value.
+	 */
 	String fingerprint() {
-		return DigestUtils.md5DigestAsHex(JsonMapper.shared().writeValueAsBytes(this.lines));
+		List<DiffView.Line> masked = DiffView.Line.maskAll(this.lines, this.application, SecretAccess.NONE);
+		return DigestUtils.md5DigestAsHex(JsonMapper.shared().writeValueAsBytes(masked));
 	}
 
 	/** Returns the number of values that the application has in all its profiles. */

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.DiffView;
 import io.roster.registry.config.PropertyKey;
 import io.roster.registry.config.StepView;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -23,7 +25,9 @@ record ReversalView(@Schema(description = "Without a profile", example = "bikesv
 				example = "4294967325") @Nullable String version,
 		@Schema(description = "When it was written") @Nullable Instant at,
 		@Schema(description = "Identifies the changes in the preview of a rollback",
-				example = "9e107d9d372bb6826bd81d3542a419d6") @Nullable String fingerprint) {
+				example = "9e107d9d372bb6826bd81d3542a419d6") @Nullable String fingerprint)
+		implements
+			Maskable {
 
 	static ReversalView of(String context, ReversalPlan plan, @Nullable StepView written) {
 		return new ReversalView(PropertyKey.withoutProfile(context), plan.step(), plan.lines(), plan.stored(),
@@ -34,6 +38,13 @@ record ReversalView(@Schema(description = "Without a profile", example = "bikesv
 	ReversalView withFingerprint(String value) {
 		return new ReversalView(this.application, this.step, this.changes, this.stored, this.deletesMost, this.version,
 				this.at, value);
+	}
+
+	@Override
+	public ReversalView maskedFor(SecretAccess access) {
+		return new ReversalView(this.application, this.step,
+				DiffView.Line.maskAll(this.changes, this.application, access), this.stored, this.deletesMost,
+				this.version, this.at, this.fingerprint);
 	}
 
 }

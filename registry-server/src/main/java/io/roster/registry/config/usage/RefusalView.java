@@ -1,6 +1,7 @@
 package io.roster.registry.config.usage;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 
 import io.swagger.v3.oas.annotations.media.Schema;
 
@@ -12,4 +13,10 @@ import io.swagger.v3.oas.annotations.media.Schema;
 public record RefusalView(@Schema(description = "How many instances refuse it", example = "2") int instances,
 		@Schema(description = "How many instances the application has", example = "3") int of,
 		@Schema(description = "Why", example = "[\"'3,20' is not a number\"]") List<String> reasons) {
+
+	/** Returns a copy in which the function has replaced each reason. */
+	public RefusalView withReasons(UnaryOperator<String> replacement) {
+		return new RefusalView(this.instances, this.of, this.reasons.stream().map(replacement).distinct().toList());
+	}
+
 }

@@ -1,6 +1,7 @@
 package io.roster.registry.config.usage;
 
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -24,6 +25,12 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 				Stream.concat(this.warnings.stream(), Stream.of(warning)).toList());
 	}
 
+	/** Returns a copy in which the function has replaced each reason. */
+	public UsageView withReasons(UnaryOperator<String> replacement) {
+		return new UsageView(this.instances,
+				this.states.stream().map((group) -> group.withReasons(replacement)).toList(), this.warnings);
+	}
+
 	/**
 	 * The instances in one state.
 	 */
@@ -33,6 +40,12 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 					+ "PENDING: has not answered. UNKNOWN: no evidence. UNREAD: nothing has read it") UseState state,
 			@Schema(description = "How many instances", example = "3") int count,
 			@Schema(description = "Up to 10 of them") List<Example> examples) {
+
+		Group withReasons(UnaryOperator<String> replacement) {
+			return new Group(this.state, this.count,
+					this.examples.stream().map((each) -> each.withReason(replacement)).toList());
+		}
+
 	}
 
 	/**
@@ -44,6 +57,11 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 			@Schema(description = "Missing if the instance does not name itself",
 					example = "10.0.0.7:8790") @Nullable String instance,
 			@Schema(example = "'3,20' is not a number") @Nullable String reason) {
+
+		Example withReason(UnaryOperator<String> replacement) {
+			return (this.reason != null) ? new Example(this.instance, replacement.apply(this.reason)) : this;
+		}
+
 	}
 
 }

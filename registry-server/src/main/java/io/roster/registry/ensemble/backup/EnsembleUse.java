@@ -13,11 +13,11 @@ import org.apache.zookeeper.client.ConnectStringParser;
  * @param applicationRoots the further roots that the operator has assigned to Roster's
  * applications
  */
-record EnsembleUse(boolean mayBeShared, List<String> applicationRoots) {
+public record EnsembleUse(boolean mayBeShared, List<String> applicationRoots) {
 
 	static final EnsembleUse EXCLUSIVE = new EnsembleUse(false, List.of());
 
-	static EnsembleUse of(String connectString, boolean hasEmbeddedMember, AclProperties properties) {
+	public static EnsembleUse of(String connectString, boolean hasEmbeddedMember, AclProperties properties) {
 		boolean hasChroot = new ConnectStringParser(connectString).getChrootPath() != null;
 		if (hasEmbeddedMember || hasChroot || properties.ownEnsemble()) {
 			return EXCLUSIVE;

@@ -17,9 +17,9 @@ import static io.roster.registry.shared.ZnodeRoots.isIn;
  * @param ownRoots the roots of Roster, of its applications and of its teams
  * @param kafkaFolders Kafka's folders in the root of the configuration
  */
-record ForeignTrees(Set<String> ownRoots, Set<String> kafkaFolders) {
+public record ForeignTrees(Set<String> ownRoots, Set<String> kafkaFolders) {
 
-	static final ForeignTrees NONE = new ForeignTrees(Set.of("/"), Set.of());
+	public static final ForeignTrees NONE = new ForeignTrees(Set.of("/"), Set.of());
 
 	private static final Pattern QUOTA = Pattern.compile("/zookeeper/quota(/.+?)(?:/zookeeper_(?:limits|stats))?");
 
@@ -27,7 +27,7 @@ record ForeignTrees(Set<String> ownRoots, Set<String> kafkaFolders) {
 	 * Returns the top of the foreign tree that contains the path, or {@code null} if the
 	 * path is in one of Roster's roots, or above one.
 	 */
-	@Nullable String treeOf(String path) {
+	public @Nullable String treeOf(String path) {
 		String subject = subjectOf(path);
 		for (String folder : this.kafkaFolders) {
 			if (isIn(subject, folder)) {
@@ -51,7 +51,7 @@ record ForeignTrees(Set<String> ownRoots, Set<String> kafkaFolders) {
 	 * Returns whether the path is only an ancestor of Roster's roots, so that another
 	 * program may own its data.
 	 */
-	boolean isCommonParent(String path) {
+	public boolean isCommonParent(String path) {
 		String subject = subjectOf(path);
 		return !isInOwnRoot(subject) && isAboveOwnRoot(subject);
 	}

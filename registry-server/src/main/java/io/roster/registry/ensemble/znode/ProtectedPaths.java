@@ -32,11 +32,15 @@ class ProtectedPaths {
 	 */
 	private final List<String> hiddenRoots;
 
+	private final OtherPrograms others;
+
 	/**
 	 * Protects {@code /roster} and the roots of the instances, services, locks and
-	 * configuration. Hides {@code /roster} and the root of the locks.
+	 * configuration. Hides {@code /roster}, the root of the locks and other programs'
+	 * znodes.
 	 */
-	ProtectedPaths(ZnodeRoots roots) {
+	ProtectedPaths(ZnodeRoots roots, OtherPrograms others) {
+		this.others = others;
 		this.hiddenRoots = List.of(ZnodeRoots.ROSTER, roots.locks());
 		this.roots = List.of(ZnodeRoots.ROSTER, roots.instances(), roots.services(), roots.locks(), roots.config());
 	}
@@ -72,13 +76,28 @@ class ProtectedPaths {
 	 * @throws ProblemException if the caller may not read the path
 	 */
 	Predicate<String> requireVisible(String path, HttpServletRequest request) {
-		boolean operator = request.isUserInRole(Role.OPERATOR.text());
-		Predicate<String> visible = (each) -> operator
-				|| this.hiddenRoots.stream().noneMatch((root) -> ZnodeRoots.isIn(each, root));
-		if (!visible.test(requireValid(path, false))) {
+		requireValid(path, false);
+		if (request.isUserInRole(Role.OPERATOR.text())) {
+			return (each) -> true;
+		}
+		this.others.requireKnownOwner(path);
+		if (this.others.owns(path)) {
+			throw Problem.FORBIDDEN
+				.exception(("'%s' is not one of Roster's znodes, so it is shown to the role operator alone. "
+						+ "If it belongs to your applications, name its root in roster.zookeeper.shared-roots.")
+					.formatted(path));
+		}
+		Predicate<String> visible = (each) -> !this.others.owns(each)
+				&& this.hiddenRoots.stream().noneMatch((root) -> ZnodeRoots.isIn(each, root));
+		if (!visible.test(path)) {
 			throw Problem.FORBIDDEN.exception("'%s' is shown to the role operator alone.".formatted(path));
 		}
 		return visible;
+	}
+
+	/** Returns a predicate that matches the znodes of which the caller gets no name. */
+	Predicate<String> unlisted(HttpServletRequest request) {
+		return request.isUserInRole(Role.OPERATOR.text()) ? (path) -> false : this.others::owns;
 	}
 
 	/**

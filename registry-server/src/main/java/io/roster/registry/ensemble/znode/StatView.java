@@ -36,4 +36,10 @@ record StatView(@Schema(description = "The transaction that created it", example
 		return "\"" + this.version + "\"";
 	}
 
+	/** Returns a copy that describes what a caller sees of the znode. */
+	StatView withSizes(int shownLength, int shownChildren) {
+		return new StatView(this.czxid, this.mzxid, this.pzxid, this.ctime, this.mtime, this.version, this.cversion,
+				this.aversion, this.ephemeralOwner, shownLength, shownChildren);
+	}
+
 }

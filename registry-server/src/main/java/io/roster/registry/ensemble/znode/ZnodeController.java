@@ -4,10 +4,14 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 
+import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.stream.EventStreams;
+import io.roster.http.stream.WriterThreads;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.secrets.SecretAccess;
+import io.roster.registry.shared.secrets.SecretRule;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -15,6 +19,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.KeeperException;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;
@@ -56,6 +61,10 @@ class ZnodeController {
 
 	private final ProtectedPaths protectedPaths;
 
+	private final ZnodeSecrets secrets;
+
+	private final WriterThreads threads;
+
 	private final ZnodeMirrors mirrors;
 
 	private final EventStreams streams;
@@ -69,7 +78,7 @@ class ZnodeController {
 	@Operation(summary = "Get a znode with its data, stat and children",
 			description = "Data that is not valid UTF-8 is returned as Base64.")
 	@ApiResponse(responseCode = "403",
-			description = "Only an operator can read the znodes of the locks and of /roster.")
+			description = "Only an operator can read the znodes of the locks, of /roster and of other programs.")
 	@ApiResponse(responseCode = "404", description = "The znode does not exist.")
 	@GetMapping
 	DeferredResult<ResponseEntity<ZnodeView>> read(@RequestParam String path,
@@ -78,7 +87,11 @@ class ZnodeController {
 			throw new InvalidRequestException("encoding", "encoding is utf-8 or base64, and not '" + encoding + "'.");
 		}
 		this.protectedPaths.requireVisible(path, request);
-		return this.reads.respond(() -> this.requests.read(path, encoding.equals(ZnodeData.BASE64)));
+		Predicate<String> unlisted = this.protectedPaths.unlisted(request);
+		SecretAccess access = SecretAccess.of(request);
+		return this.reads.respond(() -> Tasks.withCause(this.requests.read(path, encoding.equals(ZnodeData.BASE64))
+			.thenApplyAsync((znode) -> this.secrets.show(znode.withoutChildren(unlisted), access),
+					this.threads::execute)));
 	}
 
 	/**
@@ -88,10 +101,10 @@ class ZnodeController {
 	 */
 	@Operation(summary = "Search znodes by their path",
 			description = "Returns the znodes whose path contains the text in its last part, those near the root "
-					+ "first. A search ends after 2 s. Only an operator finds the znodes of the locks and of "
-					+ "/roster.")
+					+ "first. A search ends after 2 s. Only an operator finds the znodes of the locks, of "
+					+ "/roster and of other programs.")
 	@ApiResponse(responseCode = "403",
-			description = "Only an operator can search the znodes of the locks and of /roster.")
+			description = "Only an operator can search the znodes of the locks, of /roster and of other programs.")
 	@ApiResponse(responseCode = "404", description = "The znode does not exist.")
 	@GetMapping("/search")
 	CompletableFuture<FoundZnodes> search(
@@ -120,6 +133,9 @@ class ZnodeController {
 		String path = ProtectedPaths.requireValid(body.path(), mode.isSequential());
 		byte[] data = ZnodeData.parse(body.data(), body.encoding());
 		this.protectedPaths.requireMutable(path, force);
+		if (this.secrets.carriesMask(path, data)) {
+			throw SecretRule.maskRefused("data", "'" + path + "'");
+		}
 		UriComponentsBuilder location = UriComponentsBuilder.fromPath("/api/v1/znodes").queryParam("path", "{path}");
 		return this.requests.create(path, data, mode, Author.of(request, body.reason()))
 			.thenApply((createdPath) -> ResponseEntity.created(location.encode().build(createdPath))
@@ -143,8 +159,27 @@ class ZnodeController {
 		byte[] data = ZnodeData.parse(body.data(), body.encoding());
 		int version = parseVersion(ifMatch);
 		this.protectedPaths.requireMutable(validPath, force);
-		return this.requests.write(validPath, data, version, Author.of(request, body.reason()))
+		Author author = Author.of(request, body.reason());
+		CompletableFuture<StatView> written = this.secrets.carriesMask(validPath, data)
+				? keepData(validPath, data, version) : this.requests.write(validPath, data, version, author);
+		return written
 			.thenApply((stat) -> ResponseEntity.ok().eTag(stat.etag()).body(Map.of("path", validPath, "stat", stat)));
+	}
+
+	/**
+	 * Writes nothing, and fails unless the data is the masked form of the stored data.
+	 */
+	private CompletableFuture<StatView> keepData(String path, byte[] masked, int version) {
+		return Tasks.withCause(this.requests.read(path, false).thenComposeAsync((stored) -> {
+			if (version != Znodes.ANY_VERSION && version != stored.stat().version()) {
+				return CompletableFuture.failedFuture(new KeeperException.BadVersionException(path));
+			}
+			if (!this.secrets.standsFor(masked, stored)) {
+				throw SecretRule.maskRefused("data", "'" + path + "'");
+			}
+			return CompletableFuture
+				.completedFuture(stored.stat().withSizes(masked.length, stored.stat().numChildren()));
+		}, this.threads::execute));
 	}
 
 	/**
@@ -186,7 +221,7 @@ class ZnodeController {
 	@Operation(summary = "Stream the changes of a znode",
 			description = "Server-sent events created, changed, deleted and heartbeat. The id of an event is its "
 					+ "transaction. Contains the znode and its children, with recursive=true everything below "
-					+ "the znode. Only an operator receives the changes of the locks and of /roster.")
+					+ "the znode. Only an operator receives the changes of the locks, of /roster and of other programs.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	SseEmitter stream(@RequestParam String path, @RequestParam(defaultValue = "false") boolean recursive,
 			HttpServletRequest request) {

@@ -12,15 +12,15 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.thread.Tasks;
-import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SubtreeWalk;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLogEntry.Action;
-import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
@@ -73,7 +73,7 @@ class ZnodeRequests {
 			byte[] bytes = reply.node().data();
 			ZnodeData data = (base64 && bytes != null) ? ZnodeData.inBase64(bytes) : ZnodeData.of(bytes);
 			return new ZnodeView(path, data.data(), data.encoding(),
-					StatView.of(Objects.requireNonNull(reply.node().stat())), List.of());
+					StatView.of(Objects.requireNonNull(reply.node().stat())), List.of(), null);
 		});
 		return Tasks.withTimeout(znodes.list(path).thenCombine(read, (listed, view) -> {
 			caughtUp.join().requireSuccess();

@@ -5,6 +5,9 @@ import java.time.Instant;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.shared.changes.ChangeLogEntry.Action;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
+import io.roster.registry.shared.secrets.SecretAccess.Shown;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -33,13 +36,28 @@ public record ChangeView(
 		@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason,
 		@Schema(description = "The same for all changes of one drain or undrain of a host. null for other changes",
 				example = "3f9a1c07be52") @Nullable String hostChange,
-		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal) {
+		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Reversal reversal,
+		@Schema(description = SecretAccess.MASKED) @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean masked)
+		implements
+			Maskable {
 
 	static ChangeView of(long revision, Instant at, ChangeLogEntry change, @Nullable String hostChange,
 			@Nullable Reversal reversal) {
 		return new ChangeView(Long.toString(revision), at, change.area(), change.action(), change.path(), change.name(),
 				change.detail(), change.endpoint(), change.registration(), change.before(), change.value(), change.by(),
-				change.reason(), hostChange, reversal);
+				change.reason(), hostChange, reversal, null);
+	}
+
+	@Override
+	public ChangeView maskedFor(SecretAccess access) {
+		if (this.area != Area.CONFIGURATION) {
+			return this;
+		}
+		Shown shown = access.showTruncated(String.valueOf(this.name), String.valueOf(this.detail), this.before,
+				this.value);
+		return new ChangeView(this.revision, this.at, this.area, this.action, this.path, this.name, this.detail,
+				this.endpoint, this.registration, shown.before(), shown.value(), this.by, this.reason, this.hostChange,
+				this.reversal, shown.masked());
 	}
 
 }

@@ -5,6 +5,8 @@ import java.util.List;
 import io.roster.http.access.Role;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
+import io.roster.registry.shared.secrets.Maskable;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -61,7 +63,13 @@ class ChangesController {
 	 * The response body with a list of changes.
 	 */
 	@Schema(name = "Changes", description = "Changes of operators.")
-	record ChangesView(@Schema(description = "The latest first") List<ChangeView> changes) {
+	record ChangesView(@Schema(description = "The latest first") List<ChangeView> changes) implements Maskable {
+
+		@Override
+		public ChangesView maskedFor(SecretAccess access) {
+			return new ChangesView(this.changes.stream().map((change) -> change.maskedFor(access)).toList());
+		}
+
 	}
 
 }
