@@ -19,6 +19,7 @@ import java.util.stream.IntStream;
 
 import io.roster.http.problem.InvalidRequestException;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.error.Mark;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 
 import org.springframework.boot.origin.OriginLookup;
@@ -252,12 +253,30 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 			return format.load(text, (map) -> this.maps.add(normalizeName(map)));
 		}
 		catch (IOException | RuntimeException ex) {
-			// The loaders throw many exception types, and SnakeYAML's messages span
-			// several lines.
-			String detail = String.valueOf(ex.getMessage()).replaceAll("in '\\w+', |\\^", "").replaceAll("\\s+", " ");
+			// The loaders throw many exception types.
+			String detail = describe(ex).replaceAll("\\s+", " ");
 			throw new InvalidRequestException("text",
 					"The file cannot be read as %s: %s.".formatted(format, detail.strip()), lineOf(ex));
 		}
+	}
+
+	/**
+	 * SnakeYAML's message quotes the lines of the file, which may contain a password. It
+	 * also takes a password that begins with * or ! for an alias or a tag.
+	 */
+	private static String describe(Exception failure) {
+		if (!(failure instanceof MarkedYAMLException yaml)) {
+			return String.valueOf(failure.getMessage());
+		}
+		String problem = String.valueOf(yaml.getProblem())
+			.replaceFirst("(undefined alias|for the tag|tag handle|tag is not allowed).*", "$1")
+				+ placeOf(yaml.getProblemMark());
+		return (yaml.getContext() != null) ? yaml.getContext() + placeOf(yaml.getContextMark()) + ": " + problem
+				: problem;
+	}
+
+	private static String placeOf(@Nullable Mark mark) {
+		return (mark != null) ? " in line %d, column %d".formatted(mark.getLine() + 1, mark.getColumn() + 1) : "";
 	}
 
 	private static @Nullable Integer lineOf(Exception failure) {

@@ -218,6 +218,17 @@ class SecretsTests {
 	}
 
 	@Test
+	void theRefusalOfAFileDoesNotQuoteItsPassword() throws Exception {
+		for (String format : List.of("'%s", "*%s", "!%s x", "!!%s x", "@%s", "%s: x", "%s\n b: c")) {
+			String file = body("format", "YAML", "text", "password: " + format.formatted(SECRET));
+			HttpResponse<String> refused = this.api.send("POST", CONFIG + "broken/file/diff", file,
+					this.maskedOperator);
+			Problems.assertProblem(refused, 400, "invalid-request");
+			assertThat(refused.body()).contains("line").doesNotContain(SECRET);
+		}
+	}
+
+	@Test
 	void theMaskedFormOfAStoredValueChangesNothing() throws Exception {
 		put("kept/password", SECRET);
 		put("kept/url", "amqp://ann:" + SECRET + "@mq");
