@@ -3,10 +3,13 @@ package io.roster.registry.config;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 import io.roster.registry.shared.secrets.SecretRule;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * Masks the reasons that instances report. A reason can quote any value of the refused
@@ -20,14 +23,22 @@ final class ReportedReasons {
 
 	private static final Pattern QUOTATION = Pattern.compile("(?<!\\w)'([^']*+)'(?!\\S)");
 
-	private final Set<String> quotable = new HashSet<>();
+	private final Supplier<Set<String>> quotable;
 
 	/** Takes the values of one application by their keys. */
 	ReportedReasons(Map<String, String> values) {
-		Set<String> secret = new HashSet<>();
-		values.forEach((key, value) -> (SecretRule.mask(key, value).equals(value) ? this.quotable : secret).add(value));
-		this.quotable.add("");
-		this.quotable.removeAll(secret);
+		this.quotable = SingletonSupplier.of(() -> findQuotable(values));
+	}
+
+	private static Set<String> findQuotable(Map<String, String> values) {
+		Set<String> quotable = new HashSet<>(values.values());
+		quotable.add("");
+		values.forEach((key, value) -> {
+			if (!SecretRule.mask(key, value).equals(value)) {
+				quotable.remove(value);
+			}
+		});
+		return quotable;
 	}
 
 	String mask(String reason) {
@@ -44,7 +55,7 @@ final class ReportedReasons {
 
 	private boolean quotesNoSecret(String reason) {
 		String rest = QUOTATION.matcher(reason)
-			.replaceAll((match) -> this.quotable.contains(match.group(1)) ? "" : "'");
+			.replaceAll((match) -> this.quotable.get().contains(match.group(1)) ? "" : "'");
 		return !rest.replace("application's", "").contains("'") && !reason.endsWith("…");
 	}
 

@@ -142,9 +142,24 @@ public final class SecretRule {
 		if (lowerCase.startsWith("logging.level.")) {
 			return false;
 		}
-		StringBuilder letters = new StringBuilder();
-		lowerCase.chars().filter((each) -> each >= 'a' && each <= 'z').forEach(letters::appendCodePoint);
-		return SECRET_ENDINGS.stream().anyMatch(letters.toString()::endsWith) || SECRET_WORD.matcher(lowerCase).find();
+		String letters = lettersOf(lowerCase);
+		for (String ending : SECRET_ENDINGS) {
+			if (letters.endsWith(ending)) {
+				return true;
+			}
+		}
+		return (letters.contains("pass") || letters.contains("apikeys")) && SECRET_WORD.matcher(lowerCase).find();
+	}
+
+	private static String lettersOf(String lowerCase) {
+		StringBuilder letters = new StringBuilder(lowerCase.length());
+		for (int i = 0; i < lowerCase.length(); i++) {
+			char each = lowerCase.charAt(i);
+			if (each >= 'a' && each <= 'z') {
+				letters.append(each);
+			}
+		}
+		return letters.toString();
 	}
 
 	private static boolean isPlain(String value) {
@@ -181,6 +196,9 @@ public final class SecretRule {
 	 * in a placeholder's default, and in embedded JSON, YAML or properties.
 	 */
 	private static String maskAssignments(String text) {
+		if (text.indexOf('=') < 0 && text.indexOf(':') < 0) {
+			return text;
+		}
 		StringBuilder masked = new StringBuilder();
 		Matcher assignment = ASSIGNMENT.matcher(text);
 		int copied = 0;
