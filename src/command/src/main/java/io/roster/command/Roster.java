@@ -215,7 +215,14 @@ public final class Roster implements RootCommand {
 	}
 
 	private int handleUsageError(ParameterException ex) {
-		this.terminal.err.println("roster: " + ex.getMessage());
+		String message = ex.getMessage();
+		if (ex instanceof UnmatchedArgumentException
+				&& ex.getCommandLine().getCommandSpec().qualifiedName().equals("roster config set")) {
+			// The message would quote the argument, which may be a part of a password.
+			message = "there is an unknown option, or too many arguments. Put a value with spaces in quotes. "
+					+ "If it begins with -, put -- before the application";
+		}
+		this.terminal.err.println("roster: " + message);
 		UnmatchedArgumentException.printSuggestions(ex, this.terminal.err);
 		this.terminal.err
 			.println("Usage: " + ex.getCommandLine().getHelp().synopsis(0).strip().replaceAll("\\s+", " "));

@@ -126,6 +126,14 @@ class ConfigCommandTests {
 		assertThat(this.server.run("config", "set", "db", "password", "a", "--require-use").code()).isZero();
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "-s3cret", "my s3cret", "--s3cret" })
+	void aUsageErrorDoesNotQuoteTheValue(String words) {
+		Run run = this.server.run(("config set db password " + words).split(" "));
+		assertThat(run.code()).isEqualTo(64);
+		assertThat(run.err()).doesNotContain("s3cret");
+	}
+
 	@Test
 	void aDryRunMasksAValueThatTheServerHasNotJudged() {
 		assertThat(this.server.run("config", "set", "bikesvc", "price", "s3cret", "--dry-run").lines())
