@@ -4,8 +4,8 @@ import { addMessages } from '../i18n.js';
 
 addMessages({
   en: {
-    'config.about': 'Running applications get each change at once. Do not store secrets as plain ' +
-      'text: everybody who can open this page sees the values.',
+    'config.about': 'Running applications get each change at once. Passwords are masked, and only ' +
+      'an operator can show them.',
     'config.applications': 'Applications',
     'config.none': 'No application has configuration yet.',
     'config.all': 'for all applications',
@@ -166,7 +166,7 @@ addMessages({
     'config.refusal.more': '{names} and {more} more',
   },
   zh: {
-    'config.about': '运行中的应用会立即收到修改。请勿以明文存放机密信息：所有用户都能看到。',
+    'config.about': '运行中的应用会立即收到修改。密码以掩码显示，只有操作员可以查看。',
     'config.applications': '应用',
     'config.none': '这里还没有任何应用的配置。',
     'config.all': '对所有应用生效',
