@@ -221,9 +221,52 @@ class ConfigCommandIT {
 				"+ body=one\\ntwo\\n\n" };
 		assertThat(this.roster.output("config", "import", "inv", file.toString(), "--dry-run")).contains(expected);
 		assertThat(apply(0, files)).contains(expected);
-		assertThat(apply(0, files, "--exclude", "inv-prod.yml,compose.yml"))
-			.contains("inv-prod.yml is excluded, so --prune deletes")
+	}
+
+	@Test
+	void theValuesOfUnreadFilesStay(@TempDir Path files) throws Exception {
+		Path base = Files.writeString(files.resolve("shop.yml"), "a: 1\nb: 2\nc: 3\nold: 4");
+		Files.writeString(files.resolve("shop.properties"), "extra=1");
+		Files.writeString(files.resolve("shop-prod.properties"), "pool=50\nlive=true");
+		Path eu = Files.writeString(files.resolve("shop-eu.yml"), "vat: 19");
+		apply(0, files);
+		Files.move(eu, Files.createDirectory(files.resolve("eu")).resolve("shop-eu.yml"));
+		Files.writeString(base, "a: 1\nb: 2\nc: 3\n---\nspring.config.activate.on-profile: prod\npool: 10");
+		assertThat(apply(0, files, "--exclude", files.resolve("shop.properties").toString()))
+			.contains("shop is not pruned", "shop has these values already.");
+		assertThat(apply(0, files, "--exclude", "shop-prod.properties,compose.yml"))
+			.contains("shop,prod stays as it is", "shop,eu stays as it is")
 			.doesNotContain("compose.yml");
+		assertThat(this.roster.output("config", "export", "shop", "--format", "properties"))
+			.contains("extra=1", "pool=50", "live=true", "vat=19")
+			.doesNotContain("old=");
+	}
+
+	@Test
+	void secretsAreStoredButNotPrinted(@TempDir Path files) throws Exception {
+		Path file = Files.writeString(files.resolve("db.yml"), "password: s3cret1\nurl: postgres://ann:s3cret1@one/db");
+		assertThat(apply(0, files)).contains("+ url=postgres://ann:******@one/db").doesNotContain("s3cret");
+		assertThat(stored("db/url")).isEqualTo("postgres://ann:s3cret1@one/db");
+		Files.writeString(file, "password: s3cret2");
+		assertThat(this.roster.output("config", "import", "db", file.toString()))
+			.contains("- password=******\n+ password=******\n")
+			.doesNotContain("s3cret", "somebody else");
+		assertThat(stored("db/password")).isEqualTo("s3cret2");
+		for (String command : List.of("set db keys[1].password s3cret3 --dry-run --json",
+				"set db password s3cret3 --json", "set db password s3cret3", "revert db password", "undo db --json",
+				"history db password", "get db")) {
+			assertThat(this.roster.output(("config " + command).split(" "))).as(command)
+				.doesNotContain("s3cret", "somebody else");
+		}
+		assertThat(this.roster.output("config", "set", "db", "hosts[1]", "two", "--dry-run"))
+			.contains("+ hosts[1]=two");
+		this.roster.answering("password: '******'\npool: 5").output("config", "import", "db", "-");
+		assertThat(this.roster.output("config", "get", "db", "password")).isEqualTo("s3cret3\n");
+		assertThat(this.roster.output("config", "export", "db")).contains("s3cret3", "ann:s3cret1@");
+	}
+
+	private String stored(String path) throws Exception {
+		return new String(this.client.getData().forPath("/config/" + path), StandardCharsets.UTF_8);
 	}
 
 	@Test
