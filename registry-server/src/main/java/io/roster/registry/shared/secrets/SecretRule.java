@@ -22,6 +22,9 @@ public final class SecretRule {
 	/** The text that replaces a secret of any length. */
 	public static final String MASK = "******";
 
+	/** Matches the mask, but no part of a longer row of asterisks. */
+	private static final Pattern WHOLE_MASK = Pattern.compile("(?<!\\*)" + Pattern.quote(MASK) + "(?!\\*)");
+
 	/** The end of a value of which only the beginning was kept. */
 	private static final String ELLIPSIS = "…";
 
@@ -119,7 +122,7 @@ public final class SecretRule {
 		if (!value.contains(MASK)) {
 			return false;
 		}
-		String probed = value.replace(MASK, PROBE);
+		String probed = WHOLE_MASK.matcher(value).replaceAll(PROBE);
 		return StringUtils.countOccurrencesOf(masking.apply(probed), PROBE) < StringUtils.countOccurrencesOf(probed,
 				PROBE);
 	}
@@ -133,7 +136,8 @@ public final class SecretRule {
 	public static InvalidRequestException maskRefused(String field, String subject) {
 		return new InvalidRequestException(field,
 				("The value of %s contains the mask %s, and is not the masked form "
-						+ "of the stored value. Write the real password in place of the mask.")
+						+ "of the stored value. Write the real password in place of the mask. "
+						+ "If you mean the asterisks themselves, write more or fewer than six.")
 					.formatted(subject, MASK));
 	}
 

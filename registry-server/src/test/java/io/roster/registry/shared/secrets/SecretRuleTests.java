@@ -73,6 +73,12 @@ class SecretRuleTests {
 	}
 
 	@ParameterizedTest
+	@ValueSource(strings = { "*******", "********", "%replace(%msg){'password=.*','password=********'}" })
+	void aLongerRowOfAsterisksIsNoMask(String value) {
+		assertThat(SecretRule.carriesMask(value, (text) -> SecretRule.mask("masking.password", text))).isFalse();
+	}
+
+	@ParameterizedTest
 	@ValueSource(strings = { "amqp://ann:%s@mq/a", "https://%s@git/a", "http://db/a?password=%s&a=b", "${PASSWORD:%s}",
 			"{\"secret\":\"%s\"}" })
 	void aTruncatedValueShowsNoPartOfASecret(String format) {
