@@ -39,6 +39,12 @@
     <benchmark.call.warm-up>45s</benchmark.call.warm-up>
     <benchmark.call.rounds>7</benchmark.call.rounds>
     <benchmark.call.turn>1s</benchmark.call.turn>
+    <!-- For the part "operations": multiples of the usual size, the shape (usual, huge or tiny), a regular expression that selects rows,
+         and the path of Consul, or its name on the PATH. -->
+    <benchmark.operations.sizes>1,10</benchmark.operations.sizes>
+    <benchmark.operations.shape>usual</benchmark.operations.shape>
+    <benchmark.operations.rows>.</benchmark.operations.rows>
+    <benchmark.consul>consul</benchmark.consul>
     <!-- For the part "console". -->
     <console.browser>/usr/bin/chromium</console.browser>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
@@ -213,6 +219,10 @@
                 <argument>-Dbenchmark.call.warm-up=${benchmark.call.warm-up}</argument>
                 <argument>-Dbenchmark.call.rounds=${benchmark.call.rounds}</argument>
                 <argument>-Dbenchmark.call.turn=${benchmark.call.turn}</argument>
+                <argument>-Dbenchmark.operations.sizes=${benchmark.operations.sizes}</argument>
+                <argument>-Dbenchmark.operations.shape=${benchmark.operations.shape}</argument>
+                <argument>-Dbenchmark.operations.rows=${benchmark.operations.rows}</argument>
+                <argument>-Dbenchmark.consul=${benchmark.consul}</argument>
                 <argument>-Dbenchmark.haproxy=${benchmark.haproxy}</argument>
                 <argument>-Dbenchmark.nginx=${benchmark.nginx}</argument>
                 <argument>-classpath</argument>

@@ -22,11 +22,11 @@ import org.springframework.util.FileSystemUtils;
  * {@code snapshot}, {@code change}, {@code fanout}, {@code memory}, {@code propagation},
  * {@code grpc}, {@code registry}, {@code reserve}, {@code console}, {@code eureka},
  * {@code eureka-start}, {@code eureka-kill}, {@code fleet}, {@code callers},
- * {@code idle}, {@code scale}, {@code scale-change}, {@code sizes}, {@code call},
- * {@code sick}, {@code reports}, {@code mutex}, {@code leader}, {@code waiters},
- * {@code start}, {@code single}, {@code application}, {@code distant-lock},
- * {@code distant-start} and {@code tls}, {@code discovery} being those before
- * {@code console}, and {@code -Dbenchmark.members=1} or {@code 3}.
+ * {@code idle}, {@code scale}, {@code scale-change}, {@code sizes}, {@code operations},
+ * {@code call}, {@code sick}, {@code reports}, {@code mutex}, {@code leader},
+ * {@code waiters}, {@code start}, {@code single}, {@code application},
+ * {@code distant-lock}, {@code distant-start} and {@code tls}, {@code discovery} being
+ * those before {@code console}, and {@code -Dbenchmark.members=1} or {@code 3}.
  * <p>
  * The {@link Factor} enlarges {@code balancer}, {@code fanout}, {@code propagation},
  * {@code grpc}, {@code registry}, {@code console}, {@code sick}, {@code mutex},
@@ -37,8 +37,8 @@ public final class Benchmarks {
 	private static final Map<String, Part> PARTS = new LinkedHashMap<>();
 
 	private static final Set<String> NOT_OF_DISCOVERY = Set.of("console", "eureka", "eureka-start", "eureka-kill",
-			"fleet", "callers", "idle", "scale", "scale-change", "sizes", "call", "sick", "reports", "mutex", "leader",
-			"waiters", "start", "single", "application", "distant-lock", "distant-start", "tls");
+			"fleet", "callers", "idle", "scale", "scale-change", "sizes", "operations", "call", "sick", "reports",
+			"mutex", "leader", "waiters", "start", "single", "application", "distant-lock", "distant-start", "tls");
 
 	static {
 		PARTS.put("balancer", Benchmarks::balancer);
@@ -68,6 +68,7 @@ public final class Benchmarks {
 		PARTS.put("scale-change", (target, report) -> ScaleBenchmark.runChanges(target.stopMembers().size(),
 				target.folder().resolve("scale"), report));
 		PARTS.put("sizes", (target, report) -> SizesBenchmark.run(target.folder(), report));
+		PARTS.put("operations", Benchmarks::operations);
 		PARTS.put("call", (target, report) -> new CallBenchmark(target.connectString(), target.folder(), report).run());
 		PARTS.put("sick", (target, report) -> new SickBenchmark(target.connectString(), target.folder(), report).run());
 		PARTS.put("reports", (target, report) -> ReportsBenchmark.run(target.connectString(), target.folder(), report));
@@ -108,6 +109,7 @@ public final class Benchmarks {
 			chosen.remove("start");
 			chosen.remove("distant-start");
 			chosen.remove("sizes");
+			chosen.remove("operations");
 			chosen.remove("call");
 			chosen.remove("sick");
 		}
@@ -198,6 +200,12 @@ public final class Benchmarks {
 		if (members > 1) {
 			ScaleBenchmark.run(members, target.folder(), report);
 		}
+	}
+
+	private static void operations(Target target, Report report) throws Exception {
+		// roster.jar has its own member.
+		target.ensemble().close();
+		new OperationsBenchmark().run(target.folder(), report);
 	}
 
 	private static void callers(Target target, Report report) throws Exception {
