@@ -1,6 +1,7 @@
 package io.roster.benchmark;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -78,10 +80,7 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		Parallel.forEach(IntStream.range(0, this.services), (n) -> own.ensurePath("/services/" + service(n)).join());
 		int instances = this.services * this.instancesEach;
 		Parallel.forEach(IntStream.range(0, instances), (n) -> commit(own, InstanceZnodes.create(n, this::service)));
-		Parallel.forEach(IntStream.range(0, this.locks * this.holdersEach),
-				(n) -> check(Http.put(
-						server.uri("/api/v1/locks/lock" + n % this.locks + "/leases/" + UUID.randomUUID()),
-						"{\"owner\":\"holder" + n + "\",\"mode\":\"SHARED\",\"ttl\":\"2h\",\"wait\":\"30s\"}")));
+		Parallel.forEach(IntStream.range(0, this.locks * this.holdersEach), (n) -> acquire(server, n));
 		Parallel.forEach(IntStream.range(0, this.services), (n) -> configure(server, service(n)));
 		write(server, "application", List.of(0), 0);
 		await().atMost(Duration.ofMinutes(5))
@@ -91,6 +90,12 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 				.valueStream()
 				.mapToInt((service) -> service.path("instances").asInt())
 				.sum()).isEqualTo(instances));
+	}
+
+	private void acquire(RunningApplication server, int holder) {
+		URI lease = server.uri("/api/v1/locks/lock" + holder % this.locks + "/leases/" + UUID.randomUUID());
+		String body = "{\"owner\":\"holder" + holder + "\",\"mode\":\"SHARED\",\"ttl\":\"2h\",\"wait\":\"30s\"}";
+		repeatAfter503(() -> Http.put(lease, body));
 	}
 
 	private void configure(RunningApplication server, String application) {
@@ -122,7 +127,7 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		String step = numbers.stream()
 			.map((number) -> "{\"key\":\"" + key(number) + "\",\"value\":\"value-" + number + "-" + release + "\"}")
 			.collect(Collectors.joining(",", "{\"changes\":[", "]}"));
-		check(Http.post(server.uri("/api/v1/config/" + application), step));
+		repeatAfter503(() -> Http.post(server.uri("/api/v1/config/" + application), step));
 	}
 
 	private static void commit(Coordination own, List<Op> operations) {
@@ -133,6 +138,15 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		catch (Exception ex) {
 			throw new IllegalStateException(ex);
 		}
+	}
+
+	/** On a busy machine, ZooKeeper may answer too late. */
+	private static void repeatAfter503(Supplier<Http.Answer> call) {
+		Http.Answer answer = call.get();
+		for (int repeated = 0; answer.is(503) && repeated < 5; repeated++) {
+			answer = call.get();
+		}
+		check(answer);
 	}
 
 	static void check(Http.Answer answer) {

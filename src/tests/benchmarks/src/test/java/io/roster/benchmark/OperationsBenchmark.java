@@ -145,6 +145,7 @@ final class OperationsBenchmark {
 	}
 
 	private void add(String name, String size, Cost cost) {
+		System.out.println("size " + size + ", " + name + ": " + format(cost.cpuMillis(), "ms"));
 		this.costs.computeIfAbsent(name, (key) -> new HashMap<>()).merge(size, cost, Cost::cheaper);
 	}
 
