@@ -1,6 +1,7 @@
 package io.roster.registry.shared.changes;
 
 import java.time.Instant;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -125,7 +126,8 @@ public class ChangeLog {
 	 * @return {@code false} if no operator made it, or if its entries have been deleted
 	 */
 	public boolean hasTransaction(String revision) {
-		return this.journal.latest().stream().anyMatch((record) -> Long.toString(record.czxid()).equals(revision));
+		Collection<Node> records = this.journal.mirror().snapshot().children(ROOT);
+		return records.stream().anyMatch((record) -> Long.toString(record.czxid()).equals(revision));
 	}
 
 	/**

@@ -1,5 +1,6 @@
 package io.roster.coordination.znode;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -29,6 +30,9 @@ import org.apache.zookeeper.Op;
 public final class Journal implements AutoCloseable {
 
 	private static final Comparator<Node> LATEST_FIRST = Comparator.comparingLong(Node::czxid).reversed();
+
+	/** About 10 KB, because ZooKeeper keeps its last 500 transactions in the heap. */
+	private static final int DELETES_PER_TRANSACTION = 200;
 
 	private final Mirror mirror;
 
@@ -118,11 +122,7 @@ public final class Journal implements AutoCloseable {
 	 */
 	public void trim(int maxRecords) {
 		if (records().size() > maxRecords) {
-			Znodes session = this.znodes.get();
-			List<Node> excess = latest().stream().skip(maxRecords).toList();
-			for (Node node : excess) {
-				CompletableFuture<Reply> unused = session.delete(node.path());
-			}
+			delete(latest().stream().skip(maxRecords).toList());
 		}
 	}
 
@@ -131,11 +131,32 @@ public final class Journal implements AutoCloseable {
 	 * @param isWanted is asked once for each record, newest first
 	 */
 	public void retain(Predicate<Node> isWanted) {
+		List<Node> unwanted = new ArrayList<>();
 		for (Node record : latest()) {
 			if (!isWanted.test(record)) {
-				CompletableFuture<Reply> unused = this.znodes.get().delete(record.path());
+				unwanted.add(record);
 			}
 		}
+		delete(unwanted);
+	}
+
+	private void delete(List<Node> records) {
+		for (int from = 0; from < records.size(); from += DELETES_PER_TRANSACTION) {
+			deleteTogether(records.subList(from, Math.min(from + DELETES_PER_TRANSACTION, records.size())));
+		}
+	}
+
+	private void deleteTogether(List<Node> records) {
+		Znodes session = this.znodes.get();
+		List<Op> deletes = records.stream().map((record) -> Op.delete(record.path(), Znodes.ANY_VERSION)).toList();
+		CompletableFuture<Void> unused = session.commit(deletes).thenAccept((reply) -> {
+			// One record that is gone or cannot be deleted must not keep the others.
+			if (deletes.size() > 1 && !reply.isDone() && reply.outcome() != RequestOutcome.LOST) {
+				for (Node record : records) {
+					CompletableFuture<Reply> unusedReply = session.delete(record.path());
+				}
+			}
+		});
 	}
 
 	/**

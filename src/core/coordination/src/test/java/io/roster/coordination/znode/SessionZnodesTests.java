@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /** Znodes of a real ensemble, below a chroot. */
 class SessionZnodesTests extends ZnodesContract {
@@ -69,6 +71,35 @@ class SessionZnodesTests extends ZnodesContract {
 				.thenApply((reply) -> mirror.snapshot().node(this.root + "/here").isPresent())
 				.get(30, TimeUnit.SECONDS)).isTrue();
 		}
+	}
+
+	@Test
+	void aJournalDeletesManyRecordsInFewTransactions() throws Exception {
+		try (Journal journal = journalOf(450)) {
+			long before = journal.mirror().snapshot().revision();
+			journal.retain((record) -> record.name().endsWith("0000"));
+			await().atMost(Duration.ofSeconds(30)).until(() -> journal.latest().size() == 1);
+			assertThat(coordination.client().checkExists().forPath(this.root).getPzxid()).isEqualTo(before + 3);
+		}
+	}
+
+	@Test
+	void aRecordThatCannotBeDeletedDoesNotKeepTheOthers() throws Exception {
+		try (Journal journal = journalOf(5)) {
+			coordination.client().create().forPath(journal.latest().get(2).path() + "/child");
+			journal.trim(0);
+			await().atMost(Duration.ofSeconds(30)).until(() -> journal.latest().size() == 1);
+		}
+	}
+
+	private Journal journalOf(int records) throws Exception {
+		coordination.ensurePath(this.root).get(30, TimeUnit.SECONDS);
+		Journal journal = new Journal(coordination, this.root);
+		journal.mirror().firstSnapshot().get(30, TimeUnit.SECONDS);
+		znodes().commit(Stream.generate(() -> journal.append("record-", new byte[0])).limit(records).toList())
+			.get(30, TimeUnit.SECONDS);
+		await().atMost(Duration.ofSeconds(30)).until(() -> journal.latest().size() == records);
+		return journal;
 	}
 
 	@Test
