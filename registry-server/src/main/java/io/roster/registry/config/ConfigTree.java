@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.roster.config.ConfigZnodes;
@@ -161,14 +162,18 @@ public class ConfigTree {
 	 * Returns the changes of all properties after the given time, as far as their
 	 * versions are retained. Makes no request to ZooKeeper.
 	 * @param since the start of the period, exclusive
+	 * @param isWanted selects the applications by name
 	 * @return the changes in no particular order, or an empty list if the mirrors are not
 	 * loaded yet
 	 */
-	public List<ConfigChange> changesSince(Instant since) {
+	public List<ConfigChange> changesSince(Instant since, Predicate<String> isWanted) {
 		Map<PropertyKey, PropertyNodes> all = new HashMap<>();
 		Set<PropertyKey> changed = new HashSet<>();
 		Snapshot valueSnapshot = values();
 		for (Node application : valueSnapshot.children(root())) {
+			if (!isWanted.test(application.name())) {
+				continue;
+			}
 			PropertyNodes.findBelow(valueSnapshot, application.path()).forEach((key, nodes) -> {
 				PropertyKey property = new PropertyKey(application.name(), key);
 				all.put(property, nodes);
@@ -179,6 +184,9 @@ public class ConfigTree {
 		}
 		Snapshot historySnapshot = this.records.snapshot();
 		for (Node application : historySnapshot.children(HISTORY_ROOT)) {
+			if (!isWanted.test(application.name())) {
+				continue;
+			}
 			for (Node key : historySnapshot.children(application.path())) {
 				if (historySnapshot.children(key.path())
 					.stream()

@@ -1,8 +1,9 @@
 package io.roster.registry.console;
 
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Set;
+import java.util.Map;
 
 import io.roster.http.stream.StreamEvent;
 import io.roster.registry.shared.secrets.Maskable;
@@ -24,10 +25,15 @@ public record ActivityDelta(List<Activity> changed, List<String> gone) implement
 	 * @return the difference
 	 */
 	public static ActivityDelta between(List<Activity> before, List<Activity> current) {
-		Set<Activity> known = new HashSet<>(before);
-		Set<String> ids = new HashSet<>(current.stream().map(Activity::id).toList());
-		return new ActivityDelta(current.stream().filter((line) -> !known.contains(line)).toList(),
-				before.stream().map(Activity::id).filter((id) -> !ids.contains(id)).toList());
+		Map<String, Activity> unmatched = new LinkedHashMap<>();
+		before.forEach((line) -> unmatched.put(line.id(), line));
+		List<Activity> changed = new ArrayList<>();
+		for (Activity line : current) {
+			if (!line.equals(unmatched.remove(line.id()))) {
+				changed.add(line);
+			}
+		}
+		return new ActivityDelta(changed, List.copyOf(unmatched.keySet()));
 	}
 
 	/**

@@ -1,7 +1,6 @@
 package io.roster.registry.console;
 
-import java.time.Duration;
-import java.time.Instant;
+import java.time.Clock;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -11,7 +10,6 @@ import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
-import io.roster.registry.config.ConfigChange;
 import io.roster.registry.config.ConfigTree;
 import io.roster.registry.ensemble.members.ElectionView;
 import io.roster.registry.ensemble.members.EnsembleMonitor;
@@ -19,7 +17,6 @@ import io.roster.registry.ensemble.members.MemberChange;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
 import io.roster.registry.shared.changes.ChangeLog;
-import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.ChangeView;
 import org.jspecify.annotations.Nullable;
@@ -35,8 +32,6 @@ class ActivityFeed implements ConsoleFeed {
 
 	private static final int MAX_INSTANCE_EVENTS = 10_000;
 
-	private static final Duration MAX_CONFIG_CHANGE_AGE = Duration.ofDays(1);
-
 	private final List<ActivityLines> sources;
 
 	/**
@@ -45,7 +40,7 @@ class ActivityFeed implements ConsoleFeed {
 	 * outdated when their source changes.
 	 */
 	ActivityFeed(InstanceHistory history, EnsembleMonitor monitor, ConfigTree tree, ChangeLog log) {
-		ActivityLines services = new ActivityLines(() -> {
+		ActivityLines services = ActivityLines.of(() -> {
 			// Not every viewer is allowed to see changes to znodes.
 			Map<String, ChangeView> byRevision = log.latest()
 				.filter((change) -> change.area() != Area.ZNODE)
@@ -55,21 +50,23 @@ class ActivityFeed implements ConsoleFeed {
 				.map((event) -> toActivityEvent(event, byRevision.get(event.revision())))
 				.toList();
 		});
-		ActivityLines ensemble = new ActivityLines(() -> Stream
-			.concat(monitor.recentElections().stream().map(ActivityFeed::toActivityEvent),
-					monitor.memberChanges().stream().map(ActivityFeed::toActivityEvent))
-			.toList());
-		ActivityLines config = new ActivityLines(() -> tree.changesSince(Instant.now().minus(MAX_CONFIG_CHANGE_AGE))
-			.stream()
-			.map(ActivityFeed::toActivityEvent)
-			.toList());
+		ActivityLines ensemble = ActivityLines.of(
+				() -> Stream
+					.concat(monitor.recentElections().stream().map(ActivityFeed::toActivityEvent),
+							monitor.memberChanges().stream().map(ActivityFeed::toActivityEvent))
+					.toList());
+		ConfigActivity configActivity = new ConfigActivity(tree::changesSince, Clock.systemUTC());
+		ActivityLines config = new ActivityLines(configActivity::update);
 		this.sources = List.of(services, ensemble, config);
 		// These subscriptions are never closed, because this feed and its sources live as
 		// long as the application.
 		history.subscribe((event) -> services.markOutdated());
 		monitor.onChange((view) -> ensemble.markOutdated());
 		monitor.onElection((election) -> ensemble.markOutdated());
-		tree.onChange((application) -> config.markOutdated());
+		tree.onChange((application) -> {
+			configActivity.markChanged(application);
+			config.markOutdated();
+		});
 	}
 
 	@Override
@@ -99,13 +96,6 @@ class ActivityFeed implements ConsoleFeed {
 			type = "QUORUM_" + type;
 		}
 		return ActivityEvent.of("ensemble", Integer.toString(change.member()), type, null, null, change.at());
-	}
-
-	private static ActivityEvent toActivityEvent(ConfigChange change) {
-		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
-		return new ActivityEvent(Activity.CONFIG, List.of(change.application(), change.key()), type, null, null,
-				change.at(), change.by(), change.reason(), null, ChangeLogEntry.truncate(change.before()),
-				ChangeLogEntry.truncate(change.value()));
 	}
 
 }

@@ -1,6 +1,7 @@
 package io.roster.registry.console;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -55,19 +56,35 @@ public final class ActivityFold {
 		List<Line> lines = new ArrayList<>();
 		Map<List<String>, Line> openLines = new HashMap<>();
 		for (ActivityEvent event : newestFirst) {
-			boolean isRecent = event.at().isAfter(newestFirst.get(0).at().minus(RECENT));
-			int maxLines = isRecent ? MAX_RECENT_LINES : MAX_LINES;
-			Line line = openLines.get(event.key());
+			List<String> key = event.key();
+			Line line = openLines.get(key);
 			if (line != null && !event.at().isBefore(line.oldest.at().minus(MAX_GAP))) {
 				line.add(event);
 			}
-			else if (lines.size() < maxLines) {
+			else if (lines.size() < maxLines(event.at(), newestFirst.get(0).at())) {
 				Line next = new Line(event);
 				lines.add(next);
-				openLines.put(event.key(), next);
+				openLines.put(key, next);
 			}
 		}
 		return lines.stream().map(Line::toActivity).toList();
+	}
+
+	/**
+	 * Selects the lines that {@link #fold} would return, from lines that were folded
+	 * separately.
+	 */
+	static List<Activity> newest(Collection<Activity> lines) {
+		List<Activity> newestFirst = lines.stream().sorted(Comparator.comparing(Activity::at).reversed()).toList();
+		int count = 0;
+		while (count < newestFirst.size() && count < maxLines(newestFirst.get(count).at(), newestFirst.get(0).at())) {
+			count++;
+		}
+		return List.copyOf(newestFirst.subList(0, count));
+	}
+
+	private static int maxLines(Instant at, Instant newest) {
+		return at.isAfter(newest.minus(RECENT)) ? MAX_RECENT_LINES : MAX_LINES;
 	}
 
 	/**

@@ -1,6 +1,5 @@
 package io.roster.registry.console;
 
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -8,6 +7,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 import io.roster.coordination.Subscription;
 import io.roster.http.stream.StreamEvent;
@@ -23,13 +23,19 @@ final class ActivityLines {
 
 	private static final long UPDATE_DELAY_MILLIS = 1_000;
 
-	private final Supplier<? extends Collection<ActivityEvent>> source;
+	/** Computes the lines from the previous lines, which are empty for a fresh start. */
+	private final UnaryOperator<List<Activity>> source;
 
 	private final List<Consumer<StreamEvent>> subscribers = new CopyOnWriteArrayList<>();
 
 	private List<Activity> lines = List.of();
 
 	private final AtomicBoolean outdated = new AtomicBoolean(true);
+
+	/** Creates lines that are folded from all events after each change. */
+	static ActivityLines of(Supplier<List<ActivityEvent>> events) {
+		return new ActivityLines((previous) -> ActivityFold.fold(events.get()));
+	}
 
 	/**
 	 * Marks the lines as outdated, and schedules an update that runs a second later if
@@ -49,6 +55,7 @@ final class ActivityLines {
 	 */
 	synchronized Subscription subscribe(Consumer<StreamEvent> events) {
 		if (this.subscribers.isEmpty()) {
+			this.lines = List.of();
 			refresh();
 		}
 		this.subscribers.add(events);
@@ -64,7 +71,7 @@ final class ActivityLines {
 
 	private void refresh() {
 		this.outdated.set(false);
-		List<Activity> current = ActivityFold.fold(this.source.get());
+		List<Activity> current = this.source.apply(this.lines);
 		ActivityDelta delta = ActivityDelta.between(this.lines, current);
 		this.lines = current;
 		if (!delta.empty()) {
