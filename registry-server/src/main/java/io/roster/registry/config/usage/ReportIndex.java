@@ -91,14 +91,6 @@ final class ReportIndex {
 	}
 
 	/**
-	 * Returns the reports that the instances of the application have written, sorted by
-	 * revision, or an empty list if there are none.
-	 */
-	List<Report> ofApplication(String name) {
-		return this.applications.getOrDefault(name, List.of());
-	}
-
-	/**
 	 * Returns the values that at least one instance refuses, sorted by context and
 	 * property name.
 	 */

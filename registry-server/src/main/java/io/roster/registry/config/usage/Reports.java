@@ -1,6 +1,7 @@
 package io.roster.registry.config.usage;
 
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -9,7 +10,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
@@ -18,13 +18,12 @@ import io.roster.registry.shared.reports.ReportChanges;
 import io.roster.registry.shared.reports.ReportData;
 import io.roster.registry.shared.reports.ReportNodes;
 import jakarta.annotation.PreDestroy;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
 /**
- * Tracks the configuration reports of all running instances. The index is only rebuilt on
- * demand, because rebuilding it processes all reports.
+ * Tracks the configuration reports of all running instances. The reports of a context are
+ * summarized on demand, and again only after one of them has changed.
  */
 @Component
 public class Reports {
@@ -53,10 +52,12 @@ public class Reports {
 	 */
 	private Set<String> changed = new TreeSet<>();
 
-	/**
-	 * The cached index, or {@code null} if it has to be rebuilt.
-	 */
-	private @Nullable ReportIndex index;
+	/** The reports that import or mention a context, by its name and by their path. */
+	private final Map<String, Map<String, Report>> byContext = new HashMap<>();
+
+	private final Map<String, Map<String, Report>> byApplication = new HashMap<>();
+
+	private final Map<String, ContextReports> summaries = new HashMap<>();
 
 	/**
 	 * Subscribes to the report znodes and starts the periodic notification of the
@@ -94,15 +95,33 @@ public class Reports {
 	}
 
 	/**
-	 * Applies pending updates, and returns the index of all reports, rebuilding it if
-	 * necessary.
+	 * Applies pending updates, and returns the reports about a context, which are empty
+	 * if the context is unknown.
 	 */
-	synchronized ReportIndex index() {
+	synchronized ContextReports context(String name) {
 		this.changes.drain(this::update);
-		if (this.index == null) {
-			this.index = new ReportIndex(this.root, this.reportsByPath.values());
+		Map<String, Report> reports = this.byContext.get(name);
+		if (reports == null) {
+			return new ContextReports();
 		}
-		return this.index;
+		return this.summaries.computeIfAbsent(name, (key) -> new ReportIndex(this.root, reports.values()).context(key));
+	}
+
+	/**
+	 * Applies pending updates, and returns the names of the contexts that any report
+	 * imports or mentions.
+	 */
+	synchronized Set<String> contexts() {
+		this.changes.drain(this::update);
+		return Set.copyOf(this.byContext.keySet());
+	}
+
+	/**
+	 * Returns the reports that the instances of an application have written, as of the
+	 * last applied update.
+	 */
+	synchronized List<Report> ofApplication(String name) {
+		return List.copyOf(this.byApplication.getOrDefault(name, Map.of()).values());
 	}
 
 	/**
@@ -136,15 +155,37 @@ public class Reports {
 		if (Objects.equals(previous, current)) {
 			return;
 		}
-		this.index = null;
 		if (current != null && hasFinding(current)) {
 			this.reportsWithFindings.put(data.path(), current);
 		}
 		else {
 			this.reportsWithFindings.remove(data.path());
 		}
-		List<Report> affected = Stream.of(previous, current).filter(Objects::nonNull).toList();
-		this.changed.addAll(new ReportIndex(this.root, affected).contexts());
+		if (previous != null) {
+			file(previous, (reports) -> reports.remove(data.path()));
+		}
+		if (current != null) {
+			file(current, (reports) -> reports.put(data.path(), current));
+		}
+	}
+
+	/** Edits each group that the report belongs to. */
+	private void file(Report report, Consumer<Map<String, Report>> edit) {
+		editGroup(this.byApplication, report.application(), edit);
+		for (String context : new ReportIndex(this.root, List.of(report)).contexts()) {
+			editGroup(this.byContext, context, edit);
+			this.summaries.remove(context);
+			this.changed.add(context);
+		}
+	}
+
+	private static void editGroup(Map<String, Map<String, Report>> groups, String name,
+			Consumer<Map<String, Report>> edit) {
+		Map<String, Report> group = groups.computeIfAbsent(name, (key) -> new TreeMap<>());
+		edit.accept(group);
+		if (group.isEmpty()) {
+			groups.remove(name);
+		}
 	}
 
 	private static boolean hasFinding(Report report) {

@@ -25,15 +25,16 @@ record SilentInstances(int count, List<String> names) {
 	 * if matching by address yields the same number, and fewer than ten names have been
 	 * collected.
 	 */
-	static SilentInstances of(Collection<String> services, Directory directory, ReportIndex reports) {
+	static SilentInstances of(Collection<String> services, Directory directory, Reports reports) {
 		int count = 0;
 		List<String> names = new ArrayList<>();
 		for (String service : services) {
 			List<Instance> registered = directory.instances(service).instances();
-			int silent = registered.size() - reports.ofApplication(service).size();
+			List<Report> written = reports.ofApplication(service);
+			int silent = registered.size() - written.size();
 			count += Math.max(0, silent);
 			if (silent > 0 && names.size() < ContextUsage.MAX_EXAMPLES) {
-				List<String> others = findNamesWithoutReport(registered, reports.ofApplication(service));
+				List<String> others = findNamesWithoutReport(registered, written);
 				if (others.size() == silent) {
 					names.addAll(others);
 				}

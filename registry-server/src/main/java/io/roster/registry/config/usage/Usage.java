@@ -49,8 +49,7 @@ public class Usage {
 	 * @return a snapshot of the usage
 	 */
 	public ContextUsage forContext(String context) {
-		ReportIndex index = this.reports.index();
-		ContextReports contextReports = index.context(context);
+		ContextReports contextReports = this.reports.context(context);
 		String application = context.split(",", 2)[0];
 		boolean isSharedContext = application.equals(SHARED_CONTEXT);
 		Set<String> services = isSharedContext ? getServiceNames() : new TreeSet<>(Set.of(application));
@@ -58,7 +57,8 @@ public class Usage {
 		List<Report> importers = new ArrayList<>(contextReports.complete());
 		importers.addAll(contextReports.incomplete());
 		importers.forEach((report) -> services.add(report.application()));
-		return new ContextUsage(contextReports, SilentInstances.of(services, this.directory, index), isSharedContext);
+		return new ContextUsage(contextReports, SilentInstances.of(services, this.directory, this.reports),
+				isSharedContext);
 	}
 
 	/**
@@ -69,7 +69,7 @@ public class Usage {
 	 */
 	public @Nullable String findSimilarName(String context) {
 		Set<String> names = getServiceNames();
-		names.addAll(this.reports.index().contexts());
+		names.addAll(this.reports.contexts());
 		return NearestName.of(context, names);
 	}
 
