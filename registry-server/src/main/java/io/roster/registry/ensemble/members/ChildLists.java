@@ -2,12 +2,16 @@ package io.roster.registry.ensemble.members;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Node;
-import io.roster.coordination.Snapshot;
+import io.roster.coordination.NodeChange;
+import io.roster.coordination.path.Paths;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.limit.LimitSource;
 import io.roster.http.limit.LimitUsage;
@@ -24,18 +28,37 @@ import org.springframework.stereotype.Component;
 @Component
 class ChildLists implements LimitSource {
 
-	private final List<Mirror> mirrors;
+	/** The bytes of each list of children, by mirror and by the path of the parent. */
+	private final Map<Mirror, Map<String, Long>> listBytes = new LinkedHashMap<>();
 
 	ChildLists(ReportNodes reports, @Qualifier("rosterDiscoveryMirror") Mirror servers,
 			@Qualifier("rosterCuratorMirror") ObjectProvider<Mirror> services) {
-		this.mirrors = Stream.concat(Stream.of(servers, reports.mirror()), services.stream()).toList();
+		for (Mirror mirror : Stream.concat(Stream.of(servers, reports.mirror()), services.stream()).toList()) {
+			Map<String, Long> bytes = new ConcurrentHashMap<>(Map.of(mirror.root(), 0L));
+			this.listBytes.put(mirror, bytes);
+			// The subscription ends with the mirror.
+			mirror.subscribe((event) -> event.changes().forEach((change) -> count(change, mirror.root(), bytes)));
+		}
+	}
+
+	private static void count(NodeChange change, String root, Map<String, Long> bytes) {
+		Node node = change.node();
+		if (change instanceof NodeChange.Updated || node.path().equals(root)) {
+			return;
+		}
+		String parent = Paths.parent(node.path());
+		bytes.merge(parent, (change instanceof NodeChange.Deleted) ? -listedBytes(node) : listedBytes(node), Long::sum);
+		if (!parent.equals(root)) {
+			bytes.remove(parent, 0L);
+		}
 	}
 
 	/**
 	 * Returns the roots of the mirrors whose lists cannot be measured now.
 	 */
 	List<String> unreadRoots() {
-		return this.mirrors.stream()
+		return this.listBytes.keySet()
+			.stream()
 			.filter((mirror) -> Znodes.maxResponseBytes(mirror) == null)
 			.map(Mirror::root)
 			.toList();
@@ -43,28 +66,18 @@ class ChildLists implements LimitSource {
 
 	@Override
 	public List<LimitUsage> limitUsage() {
-		return this.mirrors.stream().flatMap(ChildLists::measure).toList();
-	}
-
-	private static Stream<LimitUsage> measure(Mirror mirror) {
-		Integer limit = Znodes.maxResponseBytes(mirror);
-		if (limit == null) {
-			return Stream.empty();
-		}
-		Snapshot tree = mirror.snapshot();
 		List<LimitUsage> usage = new ArrayList<>();
-		usage.add(measure(mirror.root(), tree, limit));
-		for (Node child : tree.children(mirror.root())) {
-			if (!tree.children(child.path()).isEmpty()) {
-				usage.add(measure(child.path(), tree, limit));
+		this.listBytes.forEach((mirror, lists) -> {
+			Integer limit = Znodes.maxResponseBytes(mirror);
+			if (limit != null) {
+				lists.forEach((path, bytes) -> usage.add(toUsage(path, bytes, limit)));
 			}
-		}
-		return usage.stream();
+		});
+		return usage;
 	}
 
-	private static LimitUsage measure(String path, Snapshot tree, int limit) {
-		long bytes = tree.children(path).stream().mapToLong(ChildLists::listedBytes).sum();
-		String text = "The names in %s fill %s%% of jute.maxbuffer.".formatted(path, LimitUsage.percent(bytes, limit));
+	private static LimitUsage toUsage(String path, long bytes, int limit) {
+		String text = "The names in " + path + " fill " + LimitUsage.percent(bytes, limit) + "% of jute.maxbuffer.";
 		return new LimitUsage("znode-names", path, null, bytes, limit, "jute.maxbuffer", text);
 	}
 

@@ -32,6 +32,11 @@ final class Host {
 		return this.name;
 	}
 
+	/** Returns the {@link #canonical} spelling of the address. */
+	String canonicalName() {
+		return this.canonicalName;
+	}
+
 	/** Returns whether the address is a spelling of this host. */
 	boolean has(@Nullable String address) {
 		return address != null && canonical(address).equals(this.canonicalName);

@@ -14,7 +14,8 @@ import io.roster.registry.shared.problem.Problem;
  * @param host the host
  * @param instances the instances of the host, ordered by service and port
  * @param absent the absent instances of the host, in the same order
- * @param servedElsewhere the services with a usable instance on another host
+ * @param servedElsewhere those services of the host that have a usable instance on
+ * another host. For a lane, its normal service is checked, too
  */
 record HostSurvey(Host host, List<Instance> instances, List<AbsentInstance> absent, Set<String> servedElsewhere) {
 

@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.discovery.lane.Lanes;
+import io.roster.registry.instances.catalog.ServiceCache;
 import io.roster.registry.instances.edits.OperatorEdits;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
@@ -19,7 +22,6 @@ import io.roster.registry.instances.registration.AbsentInstance;
 import io.roster.registry.instances.registration.AbsentInstances;
 import io.roster.registry.instances.registration.ClientStates;
 import io.roster.registry.shared.problem.Problem;
-import lombok.RequiredArgsConstructor;
 
 import org.springframework.stereotype.Component;
 
@@ -28,7 +30,6 @@ import org.springframework.stereotype.Component;
  * directory has not been loaded yet.
  */
 @Component
-@RequiredArgsConstructor
 class Hosts {
 
 	private final Directory directory;
@@ -41,18 +42,31 @@ class Hosts {
 
 	private final InstanceHistory history;
 
+	private final ServiceCache<ServiceHosts> serviceHosts;
+
+	Hosts(Directory directory, ClientStates clientStates, AbsentInstances absentInstances, OperatorEdits edits,
+			InstanceHistory history) {
+		this.directory = directory;
+		this.clientStates = clientStates;
+		this.absentInstances = absentInstances;
+		this.edits = edits;
+		this.history = history;
+		this.serviceHosts = new ServiceCache<>(directory, (instances) -> new ServiceHosts(instances, clientStates));
+	}
+
 	/** Searches all services for the instances of a host. */
 	HostSurvey survey(Host host) {
 		List<Instance> instances = new ArrayList<>();
-		Set<String> servedElsewhere = new HashSet<>();
-		for (Instance instance : ownInstances()) {
-			if (host.has(instance.address()) || host.has(this.clientStates.ipAddress(instance))) {
-				instances.add(instance);
-			}
-			else if (instance.routable() && !instance.suspect()) {
-				servedElsewhere.add(instance.name());
+		Set<String> services = new HashSet<>();
+		for (ServiceCatalog.Entry service : loadedServices()) {
+			if (instances.addAll(hostsOf(service.name()).on(host))) {
+				services.add(service.name());
+				services.add(Lanes.serviceOf(service.name()));
 			}
 		}
+		Set<String> servedElsewhere = services.stream()
+			.filter((service) -> hostsOf(service).isServedBeside(host))
+			.collect(Collectors.toSet());
 		instances.sort(Comparator.comparing(Instance::name)
 			.thenComparing(Instance::port, Comparator.nullsFirst(Comparator.naturalOrder())));
 		List<AbsentInstance> absent = this.absentInstances.all()
@@ -61,6 +75,10 @@ class Hosts {
 			.sorted(Comparator.comparing(AbsentInstance::name).thenComparingInt(AbsentInstance::port))
 			.toList();
 		return new HostSurvey(host, instances, absent, servedElsewhere);
+	}
+
+	private ServiceHosts hostsOf(String service) {
+		return this.serviceHosts.get(this.directory.instances(service));
 	}
 
 	/**
@@ -110,11 +128,14 @@ class Hosts {
 		return this.history.recent(limit, (address) -> addresses.contains(Host.canonical(address)));
 	}
 
-	private List<Instance> ownInstances() {
+	private List<ServiceCatalog.Entry> loadedServices() {
 		ServiceCatalog catalog = this.directory.services();
 		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);
-		return catalog.services()
-			.stream()
+		return catalog.services();
+	}
+
+	private List<Instance> ownInstances() {
+		return loadedServices().stream()
 			.flatMap((service) -> this.directory.instances(service.name()).instances().stream())
 			.filter((instance) -> !Host.isCopy(instance))
 			.toList();

@@ -28,9 +28,11 @@ public final class AbsentInstances {
 	public List<AbsentInstance> all() {
 		List<AbsentInstance> all = new ArrayList<>();
 		for (String path : this.table.recordPaths()) {
+			if (!this.table.instancePaths(path).isEmpty()) {
+				continue;
+			}
 			String id = RegistrationRecord.id(path);
-			boolean isCopy = RegistrationKey.clientOf(id).equals(RegistrationKey.IMPORT);
-			if (!isCopy && this.table.instancePaths(path).isEmpty()) {
+			if (!RegistrationKey.clientOf(id).equals(RegistrationKey.IMPORT)) {
 				AbsentInstance absent = read(id, this.table.findInMirrors(path));
 				if (absent != null) {
 					all.add(absent);

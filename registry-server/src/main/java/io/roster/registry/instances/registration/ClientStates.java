@@ -150,7 +150,12 @@ public final class ClientStates implements AutoCloseable {
 		return isOfEureka(instance) && !isRecorded(String.valueOf(instance.registrationId()), instance.czxid());
 	}
 
-	private static boolean isOfEureka(Instance instance) {
+	/**
+	 * Returns whether a client of Eureka has registered the instance.
+	 * @param instance an instance from a directory
+	 * @return {@code true} if the instance may have an {@link #ipAddress}
+	 */
+	public static boolean isOfEureka(Instance instance) {
 		return RegistrationKey.clientOf(instance.registrationId()).equals(EUREKA);
 	}
 

@@ -1,13 +1,19 @@
 package io.roster.registry.instances.catalog;
 
 import java.io.IOException;
+import java.io.InputStream;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.StreamSupport;
+import java.util.zip.GZIPInputStream;
 
 import io.roster.http.stream.EventReader;
 import io.roster.registry.AbstractServerTests;
@@ -250,6 +256,14 @@ class ServicesTests extends AbstractServerTests {
 			assertThat(mine.get("labels").get("__scheme__").asString()).isEqualTo("http");
 		});
 		assertThat(this.api.json("/api/v1/prometheus/targets").toString()).doesNotContain("unscraped");
+		URI targets = this.api.send("GET", "/api/v1/prometheus/targets", "").uri();
+		HttpResponse<InputStream> compressed = HttpClient.newHttpClient()
+			.send(HttpRequest.newBuilder(targets).header("Accept-Encoding", "gzip").build(),
+					HttpResponse.BodyHandlers.ofInputStream());
+		assertThat(compressed.headers().firstValue("Content-Encoding")).hasValue("gzip");
+		try (InputStream plain = new GZIPInputStream(compressed.body())) {
+			assertThat(plain).asString(StandardCharsets.UTF_8).contains(id);
+		}
 	}
 
 	@ParameterizedTest

@@ -1,4 +1,4 @@
-package io.roster.registry.compat.eureka;
+package io.roster.registry.shared;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -20,7 +20,7 @@ import java.util.zip.Deflater;
  * bits. Appending this part multiplies the checksum of the preceding text by this factor
  */
 @SuppressWarnings("ArrayRecordComponent") // written once
-record GzipPart(byte[] blocks, int length, int checksum, int shift) {
+public record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 
 	private static final byte[] HEADER = { 0x1f, (byte) 0x8b, Deflater.DEFLATED, 0, 0, 0, 0, 0, 0, (byte) 0xff };
 
@@ -37,7 +37,7 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 	 * Compresses the text as UTF-8, and computes the values that are needed to join it
 	 * with other parts.
 	 */
-	static GzipPart of(String text) {
+	public static GzipPart of(String text) {
 		byte[] plain = text.getBytes(StandardCharsets.UTF_8);
 		// The buffer has ample room even for incompressible text.
 		byte[] blocks = new byte[plain.length + plain.length / 4 + 64];
@@ -55,7 +55,7 @@ record GzipPart(byte[] blocks, int length, int checksum, int shift) {
 	 * Concatenates the parts into a complete gzip stream with their combined checksum and
 	 * length.
 	 */
-	static byte[] join(List<GzipPart> parts) {
+	public static byte[] join(List<GzipPart> parts) {
 		int size = parts.stream().mapToInt((part) -> part.blocks.length).sum();
 		ByteBuffer gzip = ByteBuffer.allocate(HEADER.length + size + FINAL_BLOCK.length + 2 * Integer.BYTES);
 		gzip.order(ByteOrder.LITTLE_ENDIAN).put(HEADER);
