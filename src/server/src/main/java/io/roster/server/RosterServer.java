@@ -4,6 +4,8 @@ import io.roster.command.Roster;
 import io.roster.ensemble.TransactionLimit;
 import io.roster.http.access.AccessRules;
 import io.roster.http.client.IdleConnections;
+import io.roster.http.stream.OpenRequestLimit;
+import io.roster.http.stream.StreamProperties;
 import io.roster.lockservice.LockServiceApplication;
 import io.roster.registry.RegistryServerApplication;
 import io.swagger.v3.oas.models.info.Info;
@@ -77,6 +79,16 @@ public class RosterServer {
 	@Primary
 	AccessRules allAccessRules(AccessRules accessRules, AccessRules lockAccessRules) {
 		return accessRules.and(lockAccessRules);
+	}
+
+	/**
+	 * Limits open requests to a quarter of the heap by default. The lock service alone
+	 * takes half, but here it shares the heap with the registry and the member.
+	 */
+	@Bean
+	@Primary
+	OpenRequestLimit sharedOpenRequestLimit(OpenRequestLimit openRequestLimit, StreamProperties streams) {
+		return (streams.maxOpen() > 0) ? openRequestLimit : openRequestLimit.withHalfOfTheTotal();
 	}
 
 	/**

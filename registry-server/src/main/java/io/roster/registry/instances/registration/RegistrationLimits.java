@@ -23,6 +23,7 @@ import io.roster.registry.instances.registration.RegistrationShare.Size;
 import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.http.ProblemDetail;
 import org.springframework.stereotype.Component;
 import org.springframework.util.unit.DataSize;
@@ -40,6 +41,10 @@ import org.springframework.util.unit.DataSize;
  * these three steps begin at 800, 896 and 992 KB. A {@code max-names} above 896 KB moves
  * all three: with 1,000 KB, they begin at 904, 1,000 and 1,096 KB.
  * <p>
+ * This process holds the data several times, so local instances and copies together may
+ * take a quarter of its heap, by an estimate. The same three steps begin at 80, 90 and
+ * 100% of that.
+ * <p>
  * The usage consists of the registrations in this replica's mirrors and its pending
  * writes, so several replicas together may slightly exceed a limit. This class is
  * thread-safe.
@@ -49,8 +54,14 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 
 	private static final int RETRY_AFTER_SECONDS = 30;
 
-	/** The number of bytes by which an existing registration may always grow. */
-	private static final int ALLOWED_GROWTH = 1_024;
+	/** The size by which an existing registration may always grow. */
+	private static final Size ALLOWED_GROWTH = new Size(0, 1_024, 12 * 1_024);
+
+	private static final int HEAP_DIVISOR = 4;
+
+	private static final int COPY_HEAP_PERCENT = 80;
+
+	private static final int CROWDED_HEAP_PERCENT = 90;
 
 	/**
 	 * The size of a name list, in bytes, above which reserve copies are withdrawn. If
@@ -87,6 +98,9 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 	private static final Limit SHARED_NAMES = new Limit("instance-names",
 			"bytes for the names of local and reserve instances together", null);
 
+	private static final Limit HEAP = new Limit("registration-heap", "bytes of heap for registrations over HTTP",
+			"-Xmx");
+
 	private final RegistrationTable table;
 
 	private final RegistrationProperties properties;
@@ -98,10 +112,10 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 	private final Map<String, RegistrationShare> reservations = new HashMap<>();
 
 	/**
-	 * Map from record path to the data size that the registration had when the usage was
-	 * last within the limits, or to its smaller size if it has shrunk since.
+	 * Map from record path to the size that the registration had when the usage was last
+	 * within the limits, or to its smaller size if it has shrunk since.
 	 */
-	private final Map<String, Long> admittedSizes = new HashMap<>();
+	private final Map<String, Size> admittedSizes = new HashMap<>();
 
 	private final Map<String, Size> usageByPrincipal = new HashMap<>();
 
@@ -111,13 +125,21 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 
 	private final long withdrawalThreshold;
 
+	private final DataSize maxHeap;
+
 	private final Subscription subscription;
+
+	@Autowired
+	RegistrationLimits(RegistrationTable table, RegistrationProperties properties) {
+		this(table, properties, Runtime.getRuntime().maxMemory());
+	}
 
 	/**
 	 * Creates the limits, and subscribes to the table to track the usage. The withdrawal
 	 * threshold is {@code max-names}, but at least {@link #MIN_WITHDRAWAL_THRESHOLD}.
 	 */
-	RegistrationLimits(RegistrationTable table, RegistrationProperties properties) {
+	RegistrationLimits(RegistrationTable table, RegistrationProperties properties, long heapBytes) {
+		this.maxHeap = DataSize.ofBytes(heapBytes / HEAP_DIVISOR);
 		this.table = table;
 		this.properties = properties;
 		this.withdrawalThreshold = Math.max(MIN_WITHDRAWAL_THRESHOLD, properties.maxNames().toBytes());
@@ -150,19 +172,19 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 			this.admittedSizes.remove(recordPath);
 		}
 		else if (isWithinDataLimits(share.principal(), share.copy())) {
-			this.admittedSizes.put(recordPath, share.size().data());
+			this.admittedSizes.put(recordPath, share.size());
 		}
 		else {
-			this.admittedSizes.merge(recordPath, share.size().data(), Math::min);
+			this.admittedSizes.merge(recordPath, share.size(), Size::min);
 		}
 	}
 
 	/**
-	 * Returns whether a name list has become so large that reserve copies must be
-	 * withdrawn.
+	 * Returns whether a name list or the heap has become so full that reserve copies must
+	 * be withdrawn.
 	 */
 	synchronized boolean isCrowded() {
-		return longestListBytes() > this.withdrawalThreshold;
+		return longestListBytes() > this.withdrawalThreshold || usedHeap() > heapLimit(CROWDED_HEAP_PERCENT);
 	}
 
 	@Override
@@ -176,13 +198,24 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 		this.usageByPrincipal.forEach((principal, size) -> {
 			usage.add(NAMES.usage(null, principal, size.names(), maxNames * percent / 100));
 			usage.add(DATA.usage(null, principal, size.data(), maxData * percent / 100));
+			usage.add(HEAP.usage(null, principal, size.heap(), heapLimit(percent)));
 		});
-		if (this.copyUsage.names() > 0) {
+		boolean hasCopies = this.copyUsage.names() > 0;
+		usage.add(HEAP.usage(null, null, usedHeap(), heapLimit(hasCopies ? COPY_HEAP_PERCENT : 100)));
+		if (hasCopies) {
 			usage.add(COPY_NAMES.usage(null, null, this.copyUsage.names(), maxNames));
 			usage.add(COPY_DATA.usage(null, null, this.copyUsage.data(), maxData));
 			usage.add(SHARED_NAMES.usage(null, null, longestListBytes(), this.withdrawalThreshold - MARGIN));
 		}
 		return usage;
+	}
+
+	private long usedHeap() {
+		return this.localUsage.heap() + this.copyUsage.heap();
+	}
+
+	private long heapLimit(int percent) {
+		return this.maxHeap.toBytes() * percent / 100;
 	}
 
 	private long longestListBytes() {
@@ -192,10 +225,12 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 	private boolean isWithinDataLimits(@Nullable String principal, boolean copy) {
 		long max = this.properties.maxData().toBytes();
 		Size usage = copy ? this.copyUsage : this.localUsage;
-		if (usage.data() > max) {
+		if (usage.data() > max || usedHeap() > heapLimit(100)) {
 			return false;
 		}
-		return principal == null || usageOf(principal).data() <= max * this.properties.maxPercentPerPrincipal() / 100;
+		Size own = (principal != null) ? usageOf(principal) : Size.NONE;
+		int percent = this.properties.maxPercentPerPrincipal();
+		return own.data() <= max * percent / 100 && own.heap() <= heapLimit(percent);
 	}
 
 	private void release(String recordPath) {
@@ -245,7 +280,7 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 	CompletableFuture<Reply> write(@Nullable String principal, StoredRegistration found, StoredRegistration result,
 			Supplier<CompletableFuture<Reply>> write) {
 		String recordPath = Objects.requireNonNull(found.recordPath());
-		Size growth = Size.of(result).growthSince(Size.of(found), guaranteedDataSize(recordPath, found));
+		Size growth = Size.of(result).growthSince(Size.of(found), guaranteedSize(recordPath, found));
 		if (growth.equals(Size.NONE)) {
 			return write.get();
 		}
@@ -282,6 +317,8 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 			requireWithinLimit("All instances and the copies of reserves", "names", longestListBytes(),
 					reservation.size().names(), DataSize.ofBytes(this.withdrawalThreshold + margin), 100);
 		}
+		requireWithinLimit("All registrations over HTTP and the copies of reserves", "heap", usedHeap(),
+				reservation.size().heap(), this.maxHeap, reservation.copy() ? COPY_HEAP_PERCENT : 100);
 		RegistrationShare previous = this.reservations.put(recordPath, reservation);
 		replaceUsage(previous, reservation);
 	}
@@ -292,16 +329,17 @@ final class RegistrationLimits implements RegistrationListener, LimitSource, Aut
 		}
 	}
 
-	private synchronized long guaranteedDataSize(String recordPath, StoredRegistration found) {
+	private synchronized Size guaranteedSize(String recordPath, StoredRegistration found) {
 		if (!found.isComplete()) {
-			return 0;
+			return Size.NONE;
 		}
-		return this.admittedSizes.getOrDefault(recordPath, Size.of(found).data()) + ALLOWED_GROWTH;
+		return this.admittedSizes.getOrDefault(recordPath, Size.of(found)).plus(ALLOWED_GROWTH);
 	}
 
 	private void requireWithinLimit(String subject, Size used, Size growth, int percent) {
 		requireWithinLimit(subject, "names", used.names(), growth.names(), this.properties.maxNames(), percent);
 		requireWithinLimit(subject, "data", used.data(), growth.data(), this.properties.maxData(), percent);
+		requireWithinLimit(subject, "heap", used.heap(), growth.heap(), this.maxHeap, percent);
 	}
 
 	private static void requireWithinLimit(String subject, String resource, long used, long growth, DataSize max,

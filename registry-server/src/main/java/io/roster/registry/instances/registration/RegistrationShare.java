@@ -47,12 +47,30 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 	 * @param names the size of the names in the list of all instances or the list of all
 	 * records, whichever is larger
 	 * @param data the size of the data of the instances and the records
+	 * @param heap the estimated heap for all copies of the data
 	 */
-	record Size(long names, long data) {
+	record Size(long names, long data, long heap) {
 
-		static final Size NONE = new Size(0, 0);
+		static final Size NONE = new Size(0, 0, 0);
 
 		private static final int LENGTH_PREFIX_BYTES = 4;
+
+		/**
+		 * The embedded member, the mirror and the directory each hold an instance, and
+		 * the API caches it as text and as bytes.
+		 */
+		private static final int INSTANCE_COPIES = 5;
+
+		/** The embedded member and the mirror each hold a record. */
+		private static final int RECORD_COPIES = 2;
+
+		/**
+		 * The objects around a parsed string, which outweigh a short entry of metadata.
+		 */
+		private static final int BYTES_PER_STRING = 64;
+
+		/** About the strings of the format itself, which are not kept after parsing. */
+		private static final int FORMAT_STRINGS = 44;
 
 		/**
 		 * Returns the size of a registration: the longer name and the combined data of
@@ -67,7 +85,26 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 					data += node.data().length;
 				}
 			}
-			return new Size(names, data);
+			byte[] instance = dataOf(registration.instanceNode());
+			long heap = (long) INSTANCE_COPIES * instance.length + BYTES_PER_STRING * countMetadataStrings(instance)
+					+ (long) RECORD_COPIES * dataOf(registration.recordNode()).length;
+			return new Size(names, data, heap);
+		}
+
+		private static byte[] dataOf(@Nullable Node node) {
+			byte[] data = (node != null) ? node.data() : null;
+			return (data != null) ? data : new byte[0];
+		}
+
+		/** Counts the quotes, because each written heartbeat would pay for a parse. */
+		private static long countMetadataStrings(byte[] json) {
+			long quotes = 0;
+			for (byte character : json) {
+				if (character == '"') {
+					quotes++;
+				}
+			}
+			return Math.max(0, quotes / 2 - FORMAT_STRINGS);
 		}
 
 		/**
@@ -82,20 +119,26 @@ record RegistrationShare(@Nullable String principal, boolean copy, Size size) {
 		/**
 		 * Returns the growth compared with an earlier size, which is never negative.
 		 * @param before the earlier size
-		 * @param guaranteedDataSize the total data size up to which a growth of the data
-		 * counts as zero. Above this size, the whole growth counts
+		 * @param guaranteed the total data and heap up to which their growth counts as
+		 * zero. Above this size, the whole growth counts
 		 */
-		Size growthSince(Size before, long guaranteedDataSize) {
-			long moreData = (this.data <= guaranteedDataSize) ? 0 : Math.max(0, this.data - before.data);
-			return new Size(Math.max(0, this.names - before.names), moreData);
+		Size growthSince(Size before, Size guaranteed) {
+			long moreData = (this.data <= guaranteed.data) ? 0 : Math.max(0, this.data - before.data);
+			long moreHeap = (this.heap <= guaranteed.heap) ? 0 : Math.max(0, this.heap - before.heap);
+			return new Size(Math.max(0, this.names - before.names), moreData, moreHeap);
 		}
 
 		Size plus(Size other) {
-			return new Size(this.names + other.names, this.data + other.data);
+			return new Size(this.names + other.names, this.data + other.data, this.heap + other.heap);
+		}
+
+		Size min(Size other) {
+			return new Size(Math.min(this.names, other.names), Math.min(this.data, other.data),
+					Math.min(this.heap, other.heap));
 		}
 
 		Size times(int factor) {
-			return new Size(this.names * factor, this.data * factor);
+			return new Size(this.names * factor, this.data * factor, this.heap * factor);
 		}
 
 	}

@@ -8,10 +8,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
+import io.roster.coordination.znode.CommitWindow;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.instances.registration.RegistrationPlan.Kind;
 import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.Op;
+import org.apache.zookeeper.proto.CreateRequest;
+import org.apache.zookeeper.proto.SetDataRequest;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -108,11 +112,22 @@ final class RegistrationWriter {
 	 * it.
 	 */
 	static CompletableFuture<Reply> commit(Znodes znodes, RegistrationPlan plan) {
+		for (Op op : plan.ops()) {
+			CommitWindow.makeRoom(znodes, op.getPath(), writtenBytes(op));
+		}
 		return switch (plan.kind()) {
 			case CHANGE -> znodes.commit(plan.ops(), plan.result().layout().parents());
 			case END -> znodes.commitOrDelete(plan.ops(), plan.plainDeletes());
 			case HEARTBEAT, DISCARD -> znodes.commit(plan.ops());
 		};
+	}
+
+	private static int writtenBytes(Op op) {
+		Object request = op.toRequestRecord();
+		if (request instanceof CreateRequest create) {
+			return create.getData().length;
+		}
+		return (request instanceof SetDataRequest write) ? write.getData().length : 0;
 	}
 
 	/**

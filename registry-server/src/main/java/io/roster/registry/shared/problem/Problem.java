@@ -96,8 +96,8 @@ public enum Problem implements ProblemType {
 	 * The registrations over HTTP have reached their storage limit in ZooKeeper.
 	 */
 	TOO_MANY_REGISTRATIONS(HttpStatus.TOO_MANY_REQUESTS, "The registrations take too much space",
-			"Remove instances, or raise roster.registrations.max-names, max-data or max-percent-per-principal; "
-					+ "nothing was changed."),
+			"Remove instances, or raise roster.registrations.max-names, max-data or max-percent-per-principal, "
+					+ "or the heap; nothing was changed."),
 
 	/** ZooKeeper refuses a write because of a quota. */
 	QUOTA_EXCEEDED(HttpStatus.TOO_MANY_REQUESTS, "The ZooKeeper quota is full",

@@ -16,6 +16,8 @@ import java.util.zip.GZIPInputStream;
 
 import javax.xml.parsers.DocumentBuilderFactory;
 
+import io.roster.http.limit.LimitSource;
+import io.roster.http.limit.LimitUsage;
 import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
@@ -34,9 +36,11 @@ import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.ObjectNode;
 
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -119,8 +123,9 @@ class EurekaTests extends AbstractServerTests {
 
 	/** As src/docs/reference/capacity.md says. */
 	@Test
-	void theDefaultLimitsHaveRoomForTenThousandClientsWithOneKey(@Autowired RegistrationProperties limits)
-			throws Exception {
+	void theDefaultLimitsHaveRoomForTenThousandClientsWithOneKey(@Autowired RegistrationProperties limits,
+			@Autowired @Qualifier("registrationLimits") LimitSource usage) throws Exception {
+		long before = usedHeap(usage);
 		register("eu-many-clients", "UP", 1797522504855L);
 		String id = listed("eu-many-clients").get("id").asString();
 		String instance = this.nodes.read("/servers/" + id, new Stat());
@@ -131,6 +136,18 @@ class EurekaTests extends AbstractServerTests {
 			.isLessThan(limits.maxNames().toBytes() * share / 100);
 		assertThat(10_000L * (instance.length() + record.length()))
 			.isLessThan(limits.maxData().toBytes() * share / 100);
+		long heapInTheChart = DataSize.ofMegabytes(512).toBytes() * 60 / 100;
+		await().atMost(Duration.ofSeconds(30))
+			.untilAsserted(() -> assertThat(10_000 * (usedHeap(usage) - before)).isBetween(1L,
+					heapInTheChart / 4 * share / 100));
+	}
+
+	private static long usedHeap(LimitSource source) {
+		return source.limitUsage()
+			.stream()
+			.filter((usage) -> usage.limit().equals("registration-heap") && usage.principal() == null)
+			.mapToLong(LimitUsage::used)
+			.sum();
 	}
 
 	@Test

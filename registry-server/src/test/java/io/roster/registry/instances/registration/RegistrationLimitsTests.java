@@ -117,6 +117,41 @@ class RegistrationLimitsTests {
 	}
 
 	@Test
+	void theHeapLimitsNewRegistrationsAndKeepsTheStoredOnes() throws Exception {
+		try (Replica replica = withHeap("/heap", 2_500)) {
+			for (String id : List.of("one", "two")) {
+				assertThat(replica.registrations.register(key(id), said("", 40_000), Replica.ANYBODY))
+					.succeedsWithin(BOUND);
+			}
+			assertRefused(replica.registrations.register(key("three"), said("", 40_000), Replica.ANYBODY), "heap");
+			await().atMost(BOUND)
+				.untilAsserted(() -> assertThat(replica.limits.limitUsage()).filteredOn(LimitUsage::reachesWarning)
+					.extracting(LimitUsage::limit)
+					.containsExactly("registration-heap"));
+		}
+		try (Replica smaller = withHeap("/heap", 1_000)) {
+			assertThat(smaller.registrations.register(key("one"), said("more", 40_000), Replica.ANYBODY))
+				.succeedsWithin(BOUND);
+			assertRefused(smaller.registrations.register(key("three"), said("", 1), Replica.ANYBODY), "heap");
+			assertThat(smaller.limits.isCrowded()).isTrue();
+		}
+	}
+
+	@Test
+	void aLargeRegistrationPushesOlderTransactionsOutOfZooKeepersHeap() throws Exception {
+		try (Replica replica = withHeap("/window", 100_000)) {
+			long before = replica.register("before", Duration.ofHours(1)).instance().czxid();
+			assertThat(replica.registrations.register(key("one"), said("", 40_000), BILLING)).succeedsWithin(BOUND);
+			assertThat(replica.register("after", Duration.ofHours(1)).instance().czxid()).isGreaterThan(before + 5);
+		}
+	}
+
+	private static Replica withHeap(String chroot, int kilobytes) throws Exception {
+		return new Replica(ensemble.connectString() + chroot, System::nanoTime, Replica.limits(MUCH, MUCH),
+				DataSize.ofKilobytes(kilobytes));
+	}
+
+	@Test
 	void aPrincipalIsNamedBeforeItsShareIsFull() throws Exception {
 		try (Replica replica = replica("/near", Replica.limits(MUCH, DataSize.ofKilobytes(200)))) {
 			assertThat(replica.registrations.register(key("one"), said("", 40_000), BILLING)).succeedsWithin(BOUND);

@@ -52,6 +52,11 @@ public final class Replica implements AutoCloseable {
 	}
 
 	public Replica(String connectString, LongSupplier ticker, RegistrationProperties properties) throws Exception {
+		this(connectString, ticker, properties, DataSize.ofGigabytes(1));
+	}
+
+	Replica(String connectString, LongSupplier ticker, RegistrationProperties properties, DataSize heap)
+			throws Exception {
 		this.coordination = Coordination.connect(connectString, Duration.ofSeconds(10));
 		// A path at the end of the connect string is created in the background.
 		await().atMost(Duration.ofSeconds(30))
@@ -61,7 +66,7 @@ public final class Replica implements AutoCloseable {
 		instances.firstSnapshot().get(30, TimeUnit.SECONDS);
 		this.records.firstSnapshot().get(30, TimeUnit.SECONDS);
 		this.table = new RegistrationTable(instances, this.records, () -> Znodes.inStepWith(this.records, instances));
-		this.limits = new RegistrationLimits(this.table, properties);
+		this.limits = new RegistrationLimits(this.table, properties, heap.toBytes());
 		awaitTold(instances);
 		awaitTold(this.records);
 		this.registrations = new Registrations(this.table, this.limits, ticker, Clock.systemUTC());

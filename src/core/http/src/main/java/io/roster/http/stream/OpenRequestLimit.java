@@ -110,6 +110,16 @@ public final class OpenRequestLimit {
 	}
 
 	/**
+	 * Creates an independent limit with half of the total, and the same maximum for one
+	 * principal.
+	 * @return a new limit with no open requests
+	 */
+	public OpenRequestLimit withHalfOfTheTotal() {
+		return new OpenRequestLimit(this.maxPerPrincipal, Math.max(1, this.max / 2), this.perPrincipalSetting,
+				this.principalLimitProblem, this.totalLimitProblem);
+	}
+
+	/**
 	 * Returns the maximum total number of open requests.
 	 */
 	int max() {

@@ -13,7 +13,8 @@ import org.springframework.boot.web.server.autoconfigure.ServerProperties;
  * @param buffer the maximum number of events that wait for a slow reader. A slower reader
  * gets the event overflow, and the stream ends
  * @param maxOpen the maximum number of open streams and waiting calls at this replica.
- * Further ones are rejected with status 503. 0 means: as many as half of the heap holds
+ * Further ones are rejected with status 503. 0 means: as many as a quarter of the heap
+ * holds, or half of it in a separate lock-service
  * @param maxOpenPerPrincipal the maximum number of open streams and waiting calls of one
  * principal at this replica. Further ones are rejected with status 429. 0 means: half of
  * roster.stream.max-open
@@ -55,7 +56,8 @@ public record StreamProperties(@DefaultValue("5s") Duration heartbeat, @DefaultV
 	OpenRequestLimit toLimit(ServerProperties server) {
 		int max = this.maxOpen;
 		if (max == 0) {
-			max = OpenRequestLimit.inHalfOfTheHeap(BYTES_PER_WAITING_CALL, server);
+			// A quarter of the heap, because instances and configuration need the rest.
+			max = Math.max(1, OpenRequestLimit.inHalfOfTheHeap(BYTES_PER_WAITING_CALL, server) / 2);
 		}
 		int maxPerPrincipal = this.maxOpenPerPrincipal;
 		if (maxPerPrincipal == 0) {
