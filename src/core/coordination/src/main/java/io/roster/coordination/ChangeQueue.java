@@ -300,7 +300,7 @@ final class ChangeQueue {
 			}
 			changes.add(new NodeChange.Created(current));
 		}
-		return tree.with(current);
+		return this.selection.add(current, tree);
 	}
 
 	private TreeSnapshot applyDeletion(PendingChange change, @Nullable Node known, TreeSnapshot tree,

@@ -168,6 +168,19 @@ public interface Mirror extends AutoCloseable {
 	}
 
 	/**
+	 * Returns whether every event that has arrived is published. A snapshot can have a
+	 * part of a transaction, but no response arrives between the events of one. So in the
+	 * callback of a request on the {@linkplain #handle() handle}, an idle mirror has
+	 * whole transactions only.
+	 * <p>
+	 * The default implementation returns {@code true}.
+	 * @return {@code false} while a change waits for a read, or the mirror is not in sync
+	 */
+	default boolean isIdle() {
+		return true;
+	}
+
+	/**
 	 * Subscribes a listener to this mirror. No event is lost or delivered twice. This
 	 * method never waits for a listener, so it may be called while holding any lock.
 	 * <p>

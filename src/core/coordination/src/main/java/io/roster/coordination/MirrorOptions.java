@@ -16,9 +16,13 @@ import org.jspecify.annotations.Nullable;
  * @param watchesParts whether each part has its own watch (see
  * {@link #subtreesOnDemand()})
  * @param maxDataBytes the size above which a node is kept without its data
+ * @param childrenWithData the number of each node's last children, by name, whose data is
+ * kept
  */
 public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable UnaryOperator<String> partOf,
-		boolean watchesParts, int maxDataBytes) {
+		boolean watchesParts, int maxDataBytes, int childrenWithData) {
+
+	static final int ALL_CHILDREN = Integer.MAX_VALUE;
 
 	/**
 	 * Creates options for a mirror that reads everything up front, rather than on demand,
@@ -27,7 +31,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @param ownSessionOnly whether to keep only the nodes of this process's session
 	 */
 	public MirrorOptions(boolean data, boolean ownSessionOnly) {
-		this(data, ownSessionOnly, null, false, Integer.MAX_VALUE);
+		this(data, ownSessionOnly, null, false, Integer.MAX_VALUE, ALL_CHILDREN);
 	}
 
 	/**
@@ -45,7 +49,18 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions withDataUpTo(int maxDataBytes) {
-		return new MirrorOptions(true, false, null, false, maxDataBytes);
+		return new MirrorOptions(true, false, null, false, maxDataBytes, ALL_CHILDREN);
+	}
+
+	/**
+	 * Returns options like {@link #withData()} for folders of sequential nodes, of which
+	 * only the newest matter. Earlier children keep their stat. Their data does not come
+	 * back if a later child is deleted.
+	 * @param count the number of each node's last children, by name, whose data is kept
+	 * @return the options
+	 */
+	public static MirrorOptions withDataOfLastChildren(int count) {
+		return new MirrorOptions(true, false, null, false, Integer.MAX_VALUE, count);
 	}
 
 	/**
@@ -66,7 +81,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions onDemand(UnaryOperator<String> partOf) {
-		return new MirrorOptions(true, false, partOf, false, Integer.MAX_VALUE);
+		return new MirrorOptions(true, false, partOf, false, Integer.MAX_VALUE, ALL_CHILDREN);
 	}
 
 	/**
@@ -77,7 +92,7 @@ public record MirrorOptions(boolean data, boolean ownSessionOnly, @Nullable Unar
 	 * @return the options
 	 */
 	public static MirrorOptions subtreesOnDemand() {
-		return new MirrorOptions(true, false, UnaryOperator.identity(), true, Integer.MAX_VALUE);
+		return new MirrorOptions(true, false, UnaryOperator.identity(), true, Integer.MAX_VALUE, ALL_CHILDREN);
 	}
 
 	/**

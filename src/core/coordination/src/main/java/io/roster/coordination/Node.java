@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * node
  * @param data the data from the last read, which must not be modified. It is {@code null}
  * if the mirror does not read data, if the response would exceed the client's
- * {@code jute.maxbuffer}, or if the data exceeds {@link MirrorOptions#maxDataBytes()}
+ * {@code jute.maxbuffer}, or if the {@link MirrorOptions} exclude the data
  */
 @SuppressWarnings("ArrayRecordComponent") // shared by all snapshots and readers
 public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable [] data) {
@@ -35,10 +35,11 @@ public record Node(String path, long czxid, @Nullable Stat stat, byte @Nullable 
 	/** Returns this node, without its data if the data is larger than the limit. */
 	Node limitedTo(int maxDataBytes) {
 		boolean isTooLarge = this.data != null && this.data.length > maxDataBytes;
-		if (isTooLarge) {
-			return new Node(this.path, this.czxid, this.stat, null);
-		}
-		return this;
+		return isTooLarge ? withoutData() : this;
+	}
+
+	Node withoutData() {
+		return new Node(this.path, this.czxid, this.stat, null);
 	}
 
 	/**

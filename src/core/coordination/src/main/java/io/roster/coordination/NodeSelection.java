@@ -1,6 +1,8 @@
 package io.roster.coordination;
 
+import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.UnaryOperator;
@@ -94,6 +96,31 @@ final class NodeSelection {
 		UnaryOperator<String> partOf = this.options.partOf();
 		return partOf != null && Paths.isBelow(this.root, path)
 				&& parts.contains(partOf.apply(Paths.firstSegmentBelow(this.root, path)));
+	}
+
+	/**
+	 * Returns the names of those children whose data is not kept, because of later ones.
+	 */
+	List<String> supersededAmong(Collection<String> names) {
+		int count = names.size() - this.options.childrenWithData();
+		return (count > 0) ? names.stream().sorted().limit(count).toList() : List.of();
+	}
+
+	/**
+	 * Returns the tree with the node, and without the data that the node supersedes.
+	 */
+	TreeSnapshot add(Node node, TreeSnapshot tree) {
+		TreeSnapshot after = tree.with(node);
+		int kept = this.options.childrenWithData();
+		if (kept == MirrorOptions.ALL_CHILDREN || node.path().equals(this.root)) {
+			return after;
+		}
+		Node superseded = after.childBeforeLast(Paths.parent(node.path()), kept);
+		if (superseded == null) {
+			return after;
+		}
+		boolean isItselfSuperseded = node.path().compareTo(superseded.path()) < 0;
+		return after.with((isItselfSuperseded ? node : superseded).withoutData());
 	}
 
 	/**

@@ -192,6 +192,12 @@ final class SubtreeMirror implements Mirror, Watch.MirrorCallbacks {
 	}
 
 	@Override
+	public boolean isIdle() {
+		Watch current = this.watch;
+		return current != null && current.isIdle();
+	}
+
+	@Override
 	public Subscription subscribe(MirrorListener listener) {
 		Subscription subscription = this.listeners.add(listener);
 		notifyNewSubscribers();

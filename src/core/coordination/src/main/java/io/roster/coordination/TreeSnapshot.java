@@ -81,6 +81,13 @@ record TreeSnapshot(String root, boolean loaded, long revision, @Nullable Node r
 		return Collections.unmodifiableCollection(childrenByName(path).values());
 	}
 
+	/**
+	 * Returns the child that precedes the given number of last children, if there is one.
+	 */
+	@Nullable Node childBeforeLast(String parent, int count) {
+		return childrenByName(parent).descendingMap().values().stream().skip(count).findFirst().orElse(null);
+	}
+
 	private TreePMap<String, Node> childrenByName(String parent) {
 		return this.byParent.getOrDefault(parent, TreePMap.empty());
 	}

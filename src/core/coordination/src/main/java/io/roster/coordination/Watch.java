@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Predicate;
 
@@ -187,6 +188,20 @@ abstract class Watch implements WatchRequests.Sender {
 				runUnlocked.run();
 			}
 		});
+	}
+
+	/**
+	 * Returns whether this watch is in sync, and has published all events. Takes the lock
+	 * itself.
+	 */
+	final boolean isIdle() {
+		AtomicBoolean idle = new AtomicBoolean();
+		runUnlessEnded(() -> idle.set(inSync() && !hasQueuedChanges()));
+		return idle.get();
+	}
+
+	protected boolean hasQueuedChanges() {
+		return false;
 	}
 
 	/**

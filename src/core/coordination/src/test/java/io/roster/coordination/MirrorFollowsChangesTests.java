@@ -93,6 +93,23 @@ class MirrorFollowsChangesTests {
 		assertThat(mirror.handle()).isNotNull();
 	}
 
+	@Test
+	void earlierChildrenKeepOnlyTheirStat() throws Exception {
+		create("/a", "");
+		for (String name : List.of("v1", "v2", "v3")) {
+			create("/a/" + name, name);
+		}
+		Mirror mirror = loaded(MirrorOptions.withDataOfLastChildren(2));
+		assertThat(mirror.snapshot().children(this.root + "/a")).extracting(Node::data)
+			.containsExactly(null, bytes("v2"), bytes("v3"));
+		create("/a/v0", "v0");
+		create("/a/v4", "v4");
+		awaitRevision(mirror, stat("/a/v4").getCzxid());
+		assertThat(mirror.snapshot().children(this.root + "/a")).allMatch((node) -> node.stat().getDataLength() == 2)
+			.extracting(Node::data)
+			.containsExactly(null, null, null, bytes("v3"), bytes("v4"));
+	}
+
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
 	void createdChangedAndDeletedNodesAreReportedInOrder(boolean data) throws Exception {
