@@ -39,7 +39,7 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class ConfigController {
 
-	private final ConfigTree tree;
+	private final VersionReader versions;
 
 	private final ConfigWriter writer;
 
@@ -59,7 +59,7 @@ class ConfigController {
 			HttpServletRequest request) {
 		String valid = (selected != null) ? PropertyKey.requireValidApplication(selected) : null;
 		SecretAccess access = SecretAccess.of(request);
-		return this.reads.respond((isBehind) -> this.views.applications(valid, search, access, isBehind));
+		return this.reads.respond((snapshot) -> this.views.applications(snapshot, valid, search, access));
 	}
 
 	/**
@@ -72,7 +72,7 @@ class ConfigController {
 	@GetMapping("/{application}")
 	CompletableFuture<ResponseEntity<ApplicationView>> application(@PathVariable String application) {
 		String valid = PropertyKey.requireValidApplication(application);
-		return this.reads.respond((isBehind) -> this.views.application(valid, isBehind));
+		return this.reads.respond((snapshot) -> this.views.application(snapshot, valid));
 	}
 
 	@Operation(summary = "List the versions of a property",
@@ -83,7 +83,7 @@ class ConfigController {
 	CompletableFuture<ResponseEntity<VersionsView>> versions(@PathVariable String application,
 			@PathVariable String key) {
 		PropertyKey valid = PropertyKey.createValidated(application, key);
-		return this.reads.respond((isBehind) -> this.tree.versions(valid, isBehind));
+		return this.reads.respond((snapshot) -> this.versions.versions(snapshot, valid));
 	}
 
 	/**

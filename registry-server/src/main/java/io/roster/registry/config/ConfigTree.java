@@ -2,21 +2,18 @@ package io.roster.registry.config;
 
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 import io.roster.config.ConfigZnodes;
 import io.roster.coordination.Coordination;
@@ -30,9 +27,10 @@ import io.roster.neighbours.OtherProducts;
 import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Reversal;
-import io.roster.registry.shared.problem.Problem;
 import jakarta.annotation.PreDestroy;
 import lombok.extern.slf4j.Slf4j;
+import org.apache.zookeeper.KeeperException;
+import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -42,13 +40,25 @@ import org.springframework.stereotype.Component;
 
 /**
  * An in-memory mirror of the configuration that is stored in ZooKeeper: the current
- * values, and the history records of their versions.
+ * values, and the last two history records of each property. Of older records, it has
+ * only the name and the stat, and {@link VersionReader} reads them on demand.
  */
 @Slf4j
 @Component
 public class ConfigTree {
 
 	public static final String HISTORY_ROOT = ZnodeRoots.CONFIG_HISTORY;
+
+	/**
+	 * The number of each property's last records that are in memory, and that the budget
+	 * never trims. An application that starts beside a bad value needs both.
+	 */
+	static final int RECENT_RECORDS = 2;
+
+	/** The number of round trips after which {@link #read} stops waiting for a pause. */
+	private static final int MAX_READ_ROUNDS = 100;
+
+	private final ConfigSizes sizes = new ConfigSizes();
 
 	private final JsonMapper json;
 
@@ -65,7 +75,9 @@ public class ConfigTree {
 		this.isOwnEnsemble = acl.ownEnsemble();
 		this.json = json;
 		this.values = coordination.mirror(roots.config(), MirrorOptions.withData());
-		this.records = coordination.mirror(HISTORY_ROOT, MirrorOptions.withData());
+		this.records = coordination.mirror(HISTORY_ROOT, MirrorOptions.withDataOfLastChildren(RECENT_RECORDS));
+		this.values.subscribe((event) -> this.sizes.invalidate(roots.config(), event));
+		this.records.subscribe((event) -> this.sizes.invalidate(HISTORY_ROOT, event));
 	}
 
 	/**
@@ -124,43 +136,75 @@ public class ConfigTree {
 	}
 
 	/**
-	 * Returns the znodes of an application's properties, by property name. Throws an
-	 * exception if the mirrors have not been loaded yet.
+	 * Returns a snapshot with all earlier writes of any replica, and with whole steps
+	 * only. If writes never pause for one round trip, the snapshot is not
+	 * {@linkplain ConfigSnapshot#isWhole() whole}. Fails like {@link #catchUp}.
+	 */
+	public CompletableFuture<ConfigSnapshot> read() {
+		return read(MAX_READ_ROUNDS);
+	}
+
+	private CompletableFuture<ConfigSnapshot> read(int roundsLeft) {
+		return syncAndCapture().thenCompose((snapshot) -> {
+			if (snapshot.isWhole()) {
+				return CompletableFuture.completedFuture(snapshot);
+			}
+			return CompletableFuture.allOf(this.values.caughtUp(), this.records.caughtUp())
+				.thenCompose((done) -> (roundsLeft > 1) ? read(roundsLeft - 1)
+						: CompletableFuture.completedFuture(latest()));
+		});
+	}
+
+	/**
+	 * Uses the handle itself, because {@link Mirror#isIdle} needs the callback's thread.
+	 * A stage of a future may run later, on the caller's thread.
+	 */
+	private CompletableFuture<ConfigSnapshot> syncAndCapture() {
+		ZooKeeper handle = this.values.handleForRequests();
+		if (handle == null || this.records.handleForRequests() != handle) {
+			return CompletableFuture.failedFuture(new KeeperException.ConnectionLossException());
+		}
+		CompletableFuture<ConfigSnapshot> captured = new CompletableFuture<>();
+		handle.sync("/", (code, path, context) -> {
+			if (code == KeeperException.Code.OK.intValue()) {
+				captured.complete(capture(this.values.isIdle() && this.records.isIdle()));
+			}
+			else {
+				captured.completeExceptionally(KeeperException.create(KeeperException.Code.get(code)));
+			}
+		}, null);
+		return captured;
+	}
+
+	/**
+	 * Returns what the mirrors have now, which may include a part of a step. Makes no
+	 * request to ZooKeeper.
+	 */
+	public ConfigSnapshot latest() {
+		return capture(false);
+	}
+
+	private ConfigSnapshot capture(boolean isWhole) {
+		// The generation comes first, so that it is never newer than the content.
+		long generation = this.sizes.generation();
+		return new ConfigSnapshot(this, values(), generation, isWhole);
+	}
+
+	/** Returns the size of each application and profile in the snapshot, by name. */
+	SortedMap<String, ConfigSizes.Size> sizesOf(ConfigSnapshot snapshot) {
+		return this.sizes.of(snapshot);
+	}
+
+	/**
+	 * Returns the znodes of an application's properties in the {@link #latest} snapshot.
 	 */
 	SortedMap<String, PropertyNodes> getProperties(String application) {
-		return PropertyNodes.findBelow(requireLoadedValues(), pathOf(application));
+		return latest().getProperties(application);
 	}
 
 	/**
-	 * Returns the versions of a property, newest first. Throws a "no such property"
-	 * problem if there are none, and another exception if the mirrors have not been
-	 * loaded yet.
-	 * @param isBehind whether catching up has failed. The view is marked as stale in that
-	 * case, and also if the mirrored values are stale
-	 */
-	VersionsView versions(PropertyKey key, boolean isBehind) {
-		List<PropertyVersion> versions = versions(key, getProperties(key.application()).get(key.key()));
-		if (versions.isEmpty()) {
-			throw Problem.NO_SUCH_PROPERTY.exception(key + " is not there.");
-		}
-		return new VersionsView(key.application(), key.key(), isBehind || this.values.stale(), versions);
-	}
-
-	private List<PropertyVersion> versions(PropertyKey key, @Nullable PropertyNodes nodes) {
-		List<PropertyVersion> versions = new ArrayList<>(getRecordedVersions(key));
-		if (nodes != null) {
-			PropertyVersion current = toCurrentVersion(nodes, versions);
-			versions.removeIf((version) -> version.version().equals(current.version()));
-			versions.add(current);
-		}
-		versions
-			.sort(Comparator.comparingLong((PropertyVersion version) -> Long.parseLong(version.version())).reversed());
-		return List.copyOf(versions);
-	}
-
-	/**
-	 * Returns the changes of all properties after the given time, as far as their
-	 * versions are retained. Makes no request to ZooKeeper.
+	 * Returns the changes of all properties after the given time, at most the last two of
+	 * each property. Makes no request to ZooKeeper.
 	 * @param since the start of the period, exclusive
 	 * @param isWanted selects the applications by name
 	 * @return the changes in no particular order, or an empty list if the mirrors are not
@@ -169,7 +213,8 @@ public class ConfigTree {
 	public List<ConfigChange> changesSince(Instant since, Predicate<String> isWanted) {
 		Map<PropertyKey, PropertyNodes> all = new HashMap<>();
 		Set<PropertyKey> changed = new HashSet<>();
-		Snapshot valueSnapshot = values();
+		ConfigSnapshot snapshot = latest();
+		Snapshot valueSnapshot = snapshot.values();
 		for (Node application : valueSnapshot.children(root())) {
 			if (!isWanted.test(application.name())) {
 				continue;
@@ -182,7 +227,7 @@ public class ConfigTree {
 				}
 			});
 		}
-		Snapshot historySnapshot = this.records.snapshot();
+		Snapshot historySnapshot = snapshot.records();
 		for (Node application : historySnapshot.children(HISTORY_ROOT)) {
 			if (!isWanted.test(application.name())) {
 				continue;
@@ -197,7 +242,8 @@ public class ConfigTree {
 		}
 		List<ConfigChange> changes = new ArrayList<>();
 		if (valueSnapshot.loaded() && historySnapshot.loaded()) {
-			changed.forEach((key) -> addChanges(key, versions(key, all.get(key)), since, changes));
+			changed.forEach((key) -> addChanges(key, ConfigSnapshot.merge(snapshot.recentVersions(key), all.get(key)),
+					since, changes));
 		}
 		return changes;
 	}
@@ -223,32 +269,6 @@ public class ConfigTree {
 	 */
 	public String pathOf(String application) {
 		return root() + "/" + application;
-	}
-
-	/**
-	 * Returns whether the given version of a property has a history record.
-	 */
-	boolean isRecorded(PropertyKey key, String version) {
-		return getRecordedVersions(key).stream().anyMatch((each) -> each.version().equals(version));
-	}
-
-	/**
-	 * Returns the keys of an application's properties that have a history, including
-	 * deleted properties.
-	 */
-	Stream<PropertyKey> recordedKeys(String application) {
-		return records().children(HISTORY_ROOT + "/" + application)
-			.stream()
-			.map((node) -> new PropertyKey(application, ConfigZnodes.keyOf(node.name())));
-	}
-
-	/**
-	 * Returns the newest recorded version of a property, or {@code null} if there is
-	 * none.
-	 */
-	@Nullable PropertyVersion lastRecorded(PropertyKey key) {
-		List<PropertyVersion> versions = getRecordedVersions(key);
-		return versions.isEmpty() ? null : versions.get(versions.size() - 1);
 	}
 
 	/**
@@ -299,47 +319,9 @@ public class ConfigTree {
 		return this.records.snapshot();
 	}
 
-	/**
-	 * Returns a snapshot of the values. Throws an exception if the values or the history
-	 * records have not been loaded yet.
-	 */
-	public OwnValues requireLoadedValues() {
-		OwnValues snapshot = values();
-		Problem.requireLoaded(snapshot.loaded() && records().loaded(), this.values::refusal);
-		return snapshot;
-	}
-
-	/**
-	 * Returns the current version of a property, with its author and reason if they are
-	 * recorded.
-	 */
-	PropertyVersion getCurrentVersion(PropertyKey key, PropertyNodes nodes) {
-		return toCurrentVersion(nodes, getRecordedVersions(key));
-	}
-
-	private static PropertyVersion toCurrentVersion(PropertyNodes nodes, List<PropertyVersion> recorded) {
-		Instant writtenAt = Instant.ofEpochMilli(nodes.lastModifiedMillis());
-		for (PropertyVersion candidate : recorded) {
-			if (candidate.version().equals(nodes.version()) && candidate.by() != null) {
-				return new PropertyVersion(nodes.version(), nodes.value(), candidate.by(), candidate.reason(),
-						candidate.reversal(), writtenAt, true, null);
-			}
-		}
-		return new PropertyVersion(nodes.version(), nodes.value(), null, null, null, writtenAt, true, null);
-	}
-
-	private List<PropertyVersion> getRecordedVersions(PropertyKey key) {
-		Map<String, PropertyVersion> versions = new TreeMap<>(Comparator.comparingLong(Long::parseLong));
-		for (Node node : this.records.snapshot().children(historyPathOf(key))) {
-			PropertyVersion version = parse(node);
-			if (version != null) {
-				PropertyVersion existing = versions.get(version.version());
-				if (existing == null || existing.by() == null) {
-					versions.put(version.version(), version);
-				}
-			}
-		}
-		return List.copyOf(versions.values());
+	/** Returns why the values cannot be read, if that is known. */
+	@Nullable String refusal() {
+		return this.values.refusal();
 	}
 
 	/**
@@ -350,7 +332,10 @@ public class ConfigTree {
 		return HISTORY_ROOT + "/" + key.application() + "/" + key.znodeName();
 	}
 
-	/** Returns the version in a history record, or {@code null} if it is invalid. */
+	/**
+	 * Returns the version in a history record, or {@code null} if it is invalid or its
+	 * data is not in memory.
+	 */
 	public @Nullable PropertyVersion parse(Node node) {
 		byte[] data = node.data();
 		Stat stat = node.stat();

@@ -50,22 +50,20 @@ public class ConfigViews {
 	 * @param selected an application whose properties to include, or {@code null}
 	 * @param search a text to find in the keys and values, or {@code null}
 	 * @param access decides whether the search sees secrets
-	 * @param isBehind whether catching up has failed, so that the view must be marked as
-	 * stale
 	 */
-	ApplicationsView applications(@Nullable String selected, @Nullable String search, SecretAccess access,
-			boolean isBehind) {
-		Snapshot snapshot = this.tree.requireLoadedValues();
-		List<ApplicationsView.Application> applications = snapshot.children(this.tree.root())
-			.stream()
-			.map((node) -> new ApplicationsView.Application(node.name(),
-					PropertyNodes.findBelow(snapshot, node.path()).size()))
-			.filter((application) -> application.properties() > 0)
-			.toList();
-		boolean stale = isBehind || this.tree.isStale();
+	ApplicationsView applications(ConfigSnapshot config, @Nullable String selected, @Nullable String search,
+			SecretAccess access) {
+		Snapshot snapshot = config.requireLoadedValues();
+		List<ApplicationsView.Application> applications = new ArrayList<>();
+		this.tree.sizesOf(config).forEach((name, size) -> {
+			if (size.properties() > 0) {
+				applications.add(new ApplicationsView.Application(name, size.properties()));
+			}
+		});
+		boolean stale = config.isStale();
 		long ageMs = this.tree.ageMillis();
-		RefusalsView refusals = refusals();
-		ApplicationView selectedView = (selected != null) ? application(selected, isBehind) : null;
+		RefusalsView refusals = refusals(snapshot);
+		ApplicationView selectedView = (selected != null) ? application(config, selected) : null;
 		FoundProperties found = (search != null) ? FoundProperties.search(snapshot, this.tree.root(), search, access)
 				: null;
 		return new ApplicationsView(Long.toString(snapshot.revision()), stale, ageMs, applications, refusals,
@@ -76,25 +74,24 @@ public class ConfigViews {
 	 * Returns the stored and the deleted properties of an application, with their usage.
 	 * Suggests a similar name if the application has no instances. Fails if the values
 	 * are not loaded yet, but not if the application is unknown.
-	 * @param isBehind whether catching up has failed, so that the view must be marked as
-	 * stale
 	 */
-	ApplicationView application(String application, boolean isBehind) {
-		String revision = Long.toString(this.tree.requireLoadedValues().revision());
+	ApplicationView application(ConfigSnapshot config, String application) {
+		String revision = Long.toString(config.requireLoadedValues().revision());
 		ContextUsage contextUsage = this.usage.forContext(application);
 		SortedMap<String, PropertyView> properties = new TreeMap<>();
-		this.tree.getProperties(application).forEach((key, nodes) -> {
+		config.getProperties(application).forEach((key, nodes) -> {
 			PropertyKey property = new PropertyKey(application, key);
-			PropertyVersion current = this.tree.getCurrentVersion(property, nodes);
+			PropertyVersion current = config.getCurrentVersion(property, nodes);
 			long version = Long.parseLong(current.version());
 			UsageView use = contextUsage.getUsage(key, version);
 			UsageView warned = FileSelection.warning(application, key).map(use::withWarning).orElse(use);
 			properties.put(key, new PropertyView(nodes.value(), current.version(), current.by(), current.reason(),
 					current.at(), contextUsage.findRefusal(key, version), warned, null, property));
 		});
-		boolean stale = isBehind || this.tree.isStale();
+		boolean stale = config.isStale();
 		long ageMs = this.tree.ageMillis();
-		SortedMap<String, UsageView> deleted = findDeletedProperties(application, properties.keySet(), contextUsage);
+		SortedMap<String, UsageView> deleted = findDeletedProperties(config, application, properties.keySet(),
+				contextUsage);
 		String similarName = null;
 		if (contextUsage.countInstances() == 0) {
 			similarName = this.usage.findSimilarName(application);
@@ -103,8 +100,8 @@ public class ConfigViews {
 				contextUsage.countInstances(), similarName);
 	}
 
-	private SortedMap<String, UsageView> findDeletedProperties(String application, Set<String> stored,
-			ContextUsage contextUsage) {
+	private SortedMap<String, UsageView> findDeletedProperties(ConfigSnapshot config, String application,
+			Set<String> stored, ContextUsage contextUsage) {
 		SortedMap<String, UsageView> deleted = new TreeMap<>();
 		List<String> keptKeys = contextUsage.keptKeys()
 			.filter((key) -> !stored.contains(key))
@@ -113,11 +110,11 @@ public class ConfigViews {
 		for (String key : keptKeys) {
 			deleted.put(key, contextUsage.getUsage(key, 0));
 		}
-		for (PropertyKey key : this.tree.recordedKeys(application).toList()) {
+		for (PropertyKey key : config.recordedKeys(application).toList()) {
 			if (stored.contains(key.key())) {
 				continue;
 			}
-			PropertyVersion last = this.tree.lastRecorded(key);
+			PropertyVersion last = config.lastRecorded(key);
 			// The version of a deletion is only known if Roster deleted the property.
 			if (last != null && last.value() == null && last.by() != null) {
 				deleted.put(key.key(), contextUsage.getUsage(key.key(), Long.parseLong(last.version())));
@@ -133,7 +130,10 @@ public class ConfigViews {
 	 * and property name
 	 */
 	public RefusalsView refusals() {
-		Snapshot snapshot = this.tree.values();
+		return refusals(this.tree.values());
+	}
+
+	private RefusalsView refusals(Snapshot snapshot) {
 		List<RefusedValue> all = snapshot.loaded() ? this.reports.findRefusedValues() : List.of();
 		Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
 		Map<String, ReportedReasons> reasons = new HashMap<>();

@@ -1,7 +1,6 @@
 package io.roster.registry.config;
 
 import java.time.Instant;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -43,6 +42,8 @@ public class ConfigWriter {
 
 	private final OldVersions oldVersions;
 
+	private final ConfigBudget budget;
+
 	private final ChangeLog changes;
 
 	private final WriterThreads threads;
@@ -54,7 +55,7 @@ public class ConfigWriter {
 	 * @param edits at least one edit, and at most one per property
 	 * @return a future with the version and time of the change. It fails with a
 	 * {@link ProblemException} if a precondition is not met, a property to delete does
-	 * not exist, or the edits are too large
+	 * not exist, or the edits are too large for a transaction or for the budget
 	 */
 	CompletableFuture<StepView> write(List<Edit> edits, Author author) {
 		return write(edits, author, null, StepGuard.NONE);
@@ -80,12 +81,7 @@ public class ConfigWriter {
 	 * deletes any leftover versions.
 	 */
 	private CompletableFuture<Void> trimHistoryAndCatchUp(Znodes znodes, List<Edit> edits) {
-		List<CompletableFuture<Void>> trims = new ArrayList<>();
-		for (Edit edit : edits) {
-			trims.add(this.oldVersions.trim(edit.key(), znodes));
-		}
-		CompletableFuture<Void> trimmed = CompletableFuture.allOf(trims.toArray(CompletableFuture<?>[]::new));
-		return Tasks.withTimeout(trimmed.exceptionally((failure) -> null).thenCompose((done) -> this.tree.catchUp()));
+		return Tasks.withTimeout(this.oldVersions.trim(edits.stream().map(Edit::key).toList(), znodes));
 	}
 
 	/**
@@ -93,16 +89,17 @@ public class ConfigWriter {
 	 * {@link #write} would reject them.
 	 */
 	public void validate(List<Edit> edits, Author author) {
-		new Transaction(this.tree, this.changes, Znodes.of(this.coordination), author, null, StepGuard.NONE, edits)
+		new Transaction(this.tree.latest(), this.budget, this.changes, Znodes.of(this.coordination), author, null,
+				StepGuard.NONE, edits)
 			.operations();
 	}
 
 	private CompletableFuture<Reply> commit(Znodes znodes, List<Edit> edits, Author author, @Nullable Reversal reversal,
 			StepGuard guard, int attemptsLeft) {
-		return this.tree.catchUp()
-			.thenComposeAsync(
-					(done) -> new Transaction(this.tree, this.changes, znodes, author, reversal, guard, edits).commit(),
-					this.threads::execute)
+		return this.tree.read()
+			.thenComposeAsync((snapshot) -> new Transaction(snapshot, this.budget, this.changes, znodes, author,
+					reversal, guard, edits)
+				.commit(), this.threads::execute)
 			.thenCompose((reply) -> {
 				if (attemptsLeft > 1 && CONFLICT_OUTCOMES.contains(reply.outcome())) {
 					log.debug("Retrying after a concurrent change of the configuration", reply.failure());

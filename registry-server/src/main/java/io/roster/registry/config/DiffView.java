@@ -35,11 +35,11 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * only listed as a deletion if the file replaces it, for example with another
 	 * spelling or a shorter list.
 	 */
-	static DiffView compare(String application, ConfigFile file, ConfigTree tree) {
+	static DiffView compare(String application, ConfigFile file, ConfigSnapshot config) {
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null, application);
 		file.profiles().forEach((name, values) -> {
 			Predicate<String> isReplaced = file.replacedBy(values.keySet());
-			diff.addProfile(application, name, values, tree, isReplaced);
+			diff.addProfile(application, name, values, config, isReplaced);
 		});
 		return diff;
 	}
@@ -48,20 +48,20 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * Compares a file with the stored values of all profiles, and lists every stored
 	 * property that the file lacks as a deletion.
 	 */
-	static DiffView compareWithPruning(String application, ConfigFile file, ConfigTree tree) {
+	static DiffView compareWithPruning(String application, ConfigFile file, ConfigSnapshot config) {
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
-		profiles.addAll(storedProfiles(application, tree));
+		profiles.addAll(storedProfiles(application, config));
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null, application);
 		for (String name : profiles) {
-			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), tree, (key) -> true);
+			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), config, (key) -> true);
 		}
 		return diff;
 	}
 
-	private static List<String> storedProfiles(String application, ConfigTree tree) {
-		return tree.requireLoadedValues()
-			.children(tree.root())
+	private static List<String> storedProfiles(String application, ConfigSnapshot config) {
+		return config.requireLoadedValues()
+			.children(config.root())
 			.stream()
 			.map((node) -> node.name().split(",", -1))
 			.filter((parts) -> parts.length == 2 && parts[0].equals(application))
@@ -86,10 +86,10 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	/**
 	 * A stored property that the values lack is a deletion only if it is replaced.
 	 */
-	private void addProfile(String application, String name, Map<String, String> values, ConfigTree tree,
+	private void addProfile(String application, String name, Map<String, String> values, ConfigSnapshot config,
 			Predicate<String> isReplaced) {
 		String profile = name.equals(ConfigFile.NO_PROFILE) ? null : name;
-		Map<String, PropertyNodes> stored = tree.getProperties(PropertyKey.withProfile(application, profile));
+		Map<String, PropertyNodes> stored = config.getProperties(PropertyKey.withProfile(application, profile));
 		Set<String> keys = new TreeSet<>(values.keySet());
 		keys.addAll(stored.keySet().stream().filter(isReplaced).toList());
 		keys.forEach((key) -> addLine(profile, key, stored.get(key), values.get(key)));

@@ -28,15 +28,15 @@ public class FreshReads {
 
 	/**
 	 * Responds with a view.
-	 * @param view receives {@code true} if catching up has failed or timed out, because
-	 * the mirrors take longer to detect an unresponsive ensemble
+	 * @param view receives the snapshot, on a thread that may block. If catching up has
+	 * failed or timed out, the snapshot is the last known one, and is marked as stale
 	 */
-	public <T> CompletableFuture<ResponseEntity<T>> respond(Function<Boolean, T> view) {
-		return this.tree.catchUp()
+	public <T> CompletableFuture<ResponseEntity<T>> respond(Function<ConfigSnapshot, T> view) {
+		return this.tree.read()
 			.orTimeout(CATCH_UP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
-			.handleAsync((done, failure) -> {
-				boolean isBehind = failure != null;
-				return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(view.apply(isBehind));
+			.handleAsync((whole, failure) -> {
+				ConfigSnapshot snapshot = (failure != null) ? this.tree.latest() : whole;
+				return ResponseEntity.ok().cacheControl(CacheControl.noCache()).body(view.apply(snapshot));
 			}, this.threads::execute);
 	}
 

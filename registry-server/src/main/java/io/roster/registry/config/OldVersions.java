@@ -14,6 +14,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
 import lombok.RequiredArgsConstructor;
@@ -23,9 +24,10 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * Deletes old history records: those that exceed {@code roster.config.versions}, and all
- * records of a property that was deleted at least 30 days ago. Every replica runs this
- * cleanup. If two replicas conflict, one of their transactions fails.
+ * Deletes old history records: those that exceed {@code roster.config.versions} or the
+ * {@link ConfigBudget}, and all records of a property that was deleted at least 30 days
+ * ago. Every replica runs this cleanup. If two replicas conflict, one of their
+ * transactions fails.
  */
 @Component
 @RequiredArgsConstructor
@@ -39,7 +41,14 @@ public class OldVersions {
 	 */
 	private static final Duration MIN_RECORD_AGE = Duration.ofMinutes(1);
 
+	private static final int MAX_ATTEMPTS = 5;
+
+	/** This many of the longest paths fit into one request. */
+	private static final int DELETIONS_PER_TRANSACTION = 500;
+
 	private final Coordination coordination;
+
+	private final ConfigBudget budget;
 
 	private final ConfigTree tree;
 
@@ -56,22 +65,50 @@ public class OldVersions {
 	}
 
 	/**
-	 * Deletes the oldest history records of a property, so that at most the configured
-	 * number remains.
+	 * Catches up with a step, and deletes the records that exceed the number of versions
+	 * of its properties or the budget. Only a step trims, and a start does not.
 	 */
-	CompletableFuture<Void> trim(PropertyKey key, Znodes znodes) {
-		// A write adds up to two records, which the mirror may not contain yet.
-		if (this.tree.records().children(ConfigTree.historyPathOf(key)).size() + 2 <= this.properties.versions()) {
-			return CompletableFuture.completedFuture(null);
-		}
-		return znodes.list(ConfigTree.historyPathOf(key)).thenCompose((listed) -> {
-			List<String> paths = listed.requireSuccess().nodes().stream().map(Node::path).sorted().toList();
-			int surplus = Math.max(0, paths.size() - this.properties.versions());
-			List<CompletableFuture<Reply>> deletions = new ArrayList<>();
-			for (String path : paths.subList(0, surplus)) {
-				deletions.add(znodes.delete(path));
+	CompletableFuture<Void> trim(List<PropertyKey> written, Znodes znodes) {
+		return trim(written, znodes, MAX_ATTEMPTS);
+	}
+
+	private CompletableFuture<Void> trim(List<PropertyKey> written, Znodes znodes, int attemptsLeft) {
+		return this.tree.catchUp().thenComposeAsync((done) -> {
+			List<Op> deletions = findSurplus(written);
+			if (deletions.isEmpty()) {
+				return CompletableFuture.completedFuture(null);
 			}
-			return CompletableFuture.allOf(deletions.toArray(CompletableFuture<?>[]::new));
+			return deleteInOrder(deletions, znodes).thenCompose((reply) -> {
+				// Another step has deleted some of the same records.
+				boolean isConflict = reply.outcome() == RequestOutcome.NO_NODE;
+				return (isConflict && attemptsLeft > 1) ? trim(written, znodes, attemptsLeft - 1) : this.tree.catchUp();
+			});
+		}, this.threads::execute);
+	}
+
+	private List<Op> findSurplus(List<PropertyKey> written) {
+		ConfigSnapshot snapshot = this.tree.latest();
+		List<Node> surplus = new ArrayList<>();
+		for (PropertyKey key : written) {
+			Collection<Node> records = snapshot.recordsOf(key);
+			records.stream().limit(Math.max(0, records.size() - this.properties.versions())).forEach(surplus::add);
+		}
+		surplus.addAll(this.budget.findSurplus(snapshot, Set.copyOf(surplus)));
+		// A znode with children is no record, and would fail every transaction.
+		return surplus.stream()
+			.filter((record) -> snapshot.records().children(record.path()).isEmpty())
+			.map((record) -> Op.delete(record.path(), Znodes.ANY_VERSION))
+			.toList();
+	}
+
+	/** Stops at the first failure, so that no history loses its middle. */
+	private static CompletableFuture<Reply> deleteInOrder(List<Op> deletions, Znodes znodes) {
+		int count = Math.min(deletions.size(), DELETIONS_PER_TRANSACTION);
+		return znodes.commit(deletions.subList(0, count)).thenCompose((reply) -> {
+			if (reply.isDone() && count < deletions.size()) {
+				return deleteInOrder(deletions.subList(count, deletions.size()), znodes);
+			}
+			return CompletableFuture.completedFuture(reply);
 		});
 	}
 
@@ -94,14 +131,15 @@ public class OldVersions {
 	public CompletableFuture<Void> sweep(Instant now) {
 		Znodes znodes = Znodes.of(this.coordination);
 		return this.tree.catchUp().thenRunAsync(() -> {
-			Snapshot records = this.tree.records();
+			ConfigSnapshot snapshot = this.tree.latest();
+			Snapshot records = snapshot.records();
 			for (Node application : records.children(ConfigTree.HISTORY_ROOT)) {
-				Set<String> stored = this.tree.getProperties(application.name()).keySet();
+				Set<String> stored = snapshot.getProperties(application.name()).keySet();
 				Collection<Node> folders = records.children(application.path());
 				for (Node folder : folders) {
 					String key = ConfigZnodes.keyOf(folder.name());
 					if (!stored.contains(key)) {
-						sweepDeletedProperty(new PropertyKey(application.name(), key), folder, records, now, znodes);
+						sweepDeletedProperty(new PropertyKey(application.name(), key), folder, snapshot, now, znodes);
 					}
 				}
 				if (folders.isEmpty()) {
@@ -111,8 +149,9 @@ public class OldVersions {
 		}, this.threads::execute);
 	}
 
-	private void sweepDeletedProperty(PropertyKey key, Node folder, Snapshot records, Instant now, Znodes znodes) {
-		PropertyVersion last = this.tree.lastRecorded(key);
+	private void sweepDeletedProperty(PropertyKey key, Node folder, ConfigSnapshot snapshot, Instant now,
+			Znodes znodes) {
+		PropertyVersion last = snapshot.lastRecorded(key);
 		boolean isDeletion = last == null || last.value() == null;
 		Instant at = (last != null) ? last.at() : Instant.ofEpochMilli(PropertyNodes.stat(folder).getCtime());
 		Duration minimumAge = isDeletion ? KEPT_AFTER_DELETION : MIN_RECORD_AGE;
@@ -121,7 +160,8 @@ public class OldVersions {
 		}
 		List<Op> operations = new ArrayList<>();
 		if (isDeletion) {
-			records.children(folder.path())
+			snapshot.records()
+				.children(folder.path())
 				.forEach((each) -> operations.add(Op.delete(each.path(), Znodes.ANY_VERSION)));
 			operations.add(Op.delete(folder.path(), Znodes.ANY_VERSION));
 		}

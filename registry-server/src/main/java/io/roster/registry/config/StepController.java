@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.roster.coordination.thread.Tasks;
@@ -78,8 +78,8 @@ class StepController {
 		String valid = PropertyKey.requireValidApplication(application);
 		FileBody checked = checkProperties ? body.checked() : body;
 		ConfigFile file = checked.read();
-		return compareAndValidate(valid, () -> {
-			DiffView diff = DiffView.compare(valid, file, this.tree);
+		return compareAndValidate(valid, (config) -> {
+			DiffView diff = DiffView.compare(valid, file, config);
 			requireNoProblems(valid, file, diff);
 			return diff.withWarnings(file.warnings(valid)).withFormat(checkProperties ? checked.format() : null);
 		}, request);
@@ -101,9 +101,9 @@ class StepController {
 		ConfigFile values = files.values();
 		List<String> warnings = files.warnings();
 		boolean prune = Boolean.TRUE.equals(body.prune());
-		return compareAndValidate(valid, () -> {
-			DiffView diff = prune ? DiffView.compareWithPruning(valid, values, this.tree)
-					: DiffView.compare(valid, values, this.tree);
+		return compareAndValidate(valid, (config) -> {
+			DiffView diff = prune ? DiffView.compareWithPruning(valid, values, config)
+					: DiffView.compare(valid, values, config);
 			requireNoProblems(valid, values, diff);
 			return diff.withWarnings(warnings);
 		}, request);
@@ -142,11 +142,11 @@ class StepController {
 		return lines;
 	}
 
-	private CompletableFuture<DiffView> compareAndValidate(String application, Supplier<DiffView> comparison,
-			HttpServletRequest request) {
+	private CompletableFuture<DiffView> compareAndValidate(String application,
+			Function<ConfigSnapshot, DiffView> comparison, HttpServletRequest request) {
 		Author author = Author.of(request, null);
-		return Tasks.withTimeout(this.tree.catchUp().thenApplyAsync((done) -> {
-			DiffView diff = comparison.get();
+		return Tasks.withTimeout(this.tree.read().thenApplyAsync((config) -> {
+			DiffView diff = comparison.apply(config.requireWhole());
 			this.writer.validate(diff.toEdits(application), author);
 			return diff;
 		}, this.threads::execute));

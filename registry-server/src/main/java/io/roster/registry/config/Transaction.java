@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.CommitWindow;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.problem.InvalidRequestException;
@@ -43,7 +44,7 @@ final class Transaction {
 	 */
 	private static final int CHROOT_BYTES = 64;
 
-	private final ConfigTree tree;
+	private final ConfigSnapshot config;
 
 	private final ChangeLog changes;
 
@@ -73,30 +74,35 @@ final class Transaction {
 
 	private final List<Op> records = new ArrayList<>();
 
+	/** The bytes that the edits add to the part of the budget that cannot be trimmed. */
+	private long growth;
+
 	/**
-	 * Prepares the edits against the current snapshot, without writing them. Throws an
-	 * exception if a precondition is not met, or if a property to delete does not exist.
+	 * Prepares the edits against the snapshot, without writing them. Throws an exception
+	 * if a precondition is not met, a property to delete does not exist, or the budget
+	 * has no room.
 	 */
-	Transaction(ConfigTree tree, ChangeLog changes, Znodes znodes, Author author, @Nullable Reversal reversal,
-			StepGuard guard, List<Edit> edits) {
-		this.tree = tree;
+	Transaction(ConfigSnapshot config, ConfigBudget budget, ChangeLog changes, Znodes znodes, Author author,
+			@Nullable Reversal reversal, StepGuard guard, List<Edit> edits) {
+		this.config = config;
 		this.changes = changes;
 		this.znodes = znodes;
 		this.author = author;
 		this.reversal = reversal;
 		this.recordedReason = (reversal != null) ? reversal.mark(author.reason()) : author.reason();
-		this.snapshot = tree.requireLoadedValues();
+		this.snapshot = config.requireLoadedValues();
 		this.values = new ValueOperations(this.snapshot, znodes);
 		edits.forEach((edit) -> add(edit, reversal != null));
-		this.guards.addAll(guard.toChecks(tree.records()));
+		budget.requireRoom(config, this.growth);
+		this.guards.addAll(guard.toChecks(config.records()));
 		for (String context : edits.stream().map((edit) -> edit.key().application()).distinct().toList()) {
-			StepGuard.announceStep(tree.records(), context).ifPresent(this.guards::add);
+			StepGuard.announceStep(config.records(), context).ifPresent(this.guards::add);
 		}
 	}
 
 	private void add(Edit requested, boolean isFromHistory) {
 		PropertyKey key = requested.key();
-		String context = this.tree.pathOf(key.application());
+		String context = this.config.pathOf(key.application());
 		if (this.snapshot.isReservedForKafka(key)) {
 			throw new InvalidRequestException("application",
 					"Kafka stores its own data in %s. Give Roster a chroot with own-ensemble=true, or the application another name."
@@ -109,6 +115,7 @@ final class Transaction {
 		checkPrecondition(requested, currentVersion);
 		String storedValue = (before != null) ? before.value() : null;
 		Edit edit = isFromHistory ? requested : requested.unmasked(storedValue);
+		this.growth += ConfigBudget.growthOf(key, storedValue, edit.value());
 		String path = (before != null) ? before.node().path() : context + "/" + key.znodeName();
 		if (edit.value() != null) {
 			this.values.write(path, edit.value());
@@ -139,10 +146,10 @@ final class Transaction {
 		PropertyKey key = edit.key();
 		String folder = ConfigTree.historyPathOf(key);
 		this.parents.put(folder.substring(0, folder.lastIndexOf('/')), ZnodeGrant.READABLE);
-		if (this.tree.records().node(folder).isEmpty()) {
+		if (this.config.records().node(folder).isEmpty()) {
 			this.records.add(this.znodes.createOp(folder, new byte[0], ZnodeGrant.READABLE, CreateMode.PERSISTENT));
 		}
-		if (before != null && !this.tree.isRecorded(key, before.version())) {
+		if (before != null && !this.config.isRecorded(key, before)) {
 			this.records.add(new ConfigRecord(null, null, before.value(), before.version(), before.lastModifiedMillis())
 				.toCreateOperation(key, this.znodes));
 		}
@@ -161,7 +168,10 @@ final class Transaction {
 	 * last znode in the reply is a history record of the new version.
 	 */
 	CompletableFuture<Reply> commit() {
-		return this.znodes.commit(operations(), this.parents);
+		List<Op> operations = operations();
+		CompletableFuture<Reply> reply = this.znodes.commit(operations, this.parents);
+		CommitWindow.makeRoom(this.znodes, ConfigTree.HISTORY_ROOT, estimateSize(operations));
+		return reply;
 	}
 
 	/**

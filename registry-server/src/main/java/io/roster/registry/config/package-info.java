@@ -16,6 +16,9 @@
  * shows these {@code Reports} together with the value.</li>
  * </ol>
  * <p>
+ * Each answer is built from one {@code ConfigSnapshot}, so that it has no part of a step.
+ * {@code ConfigBudget} limits the heap that the values and their records take.
+ * <p>
  * The package {@code history} reads these records as steps, and reverses them.
  */
 @NullMarked

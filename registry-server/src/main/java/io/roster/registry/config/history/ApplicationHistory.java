@@ -1,21 +1,23 @@
 package io.roster.registry.config.history;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.regex.Pattern;
 
 import io.roster.config.ConfigZnodes;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
-import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.ConfigSnapshot;
 import io.roster.registry.config.PropertyKey;
 import io.roster.registry.config.PropertyNodes;
 import io.roster.registry.config.PropertyVersion;
+import io.roster.registry.config.VersionReader;
 import io.roster.registry.shared.problem.Problem;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * step is listed while one of its records exists.
  */
 final class ApplicationHistory {
+
+	private static final Pattern RECORD_NAME = Pattern.compile("v[01]\\d{9}");
 
 	private final String context;
 
@@ -37,28 +41,30 @@ final class ApplicationHistory {
 	private final List<PropertyHistory> properties = new ArrayList<>();
 
 	/**
-	 * Reads the records. Fails if they have not been loaded yet.
+	 * Reads the records, and blocks meanwhile. Fails if they cannot be read.
 	 * @param context the name of an application, or with a profile, to see only the steps
 	 * that have written this profile
 	 */
-	ApplicationHistory(ConfigTree tree, String context) {
-		Snapshot values = tree.requireLoadedValues();
-		Snapshot records = tree.records();
+	ApplicationHistory(ConfigSnapshot config, VersionReader reader, String context) {
+		config.requireLoadedValues();
 		this.context = context;
 		this.application = PropertyKey.withoutProfile(context);
 		this.profile = PropertyKey.profileOf(context);
-		this.contexts = Stream
-			.concat(values.children(tree.root()).stream(), records.children(ConfigTree.HISTORY_ROOT).stream())
-			.map(Node::name)
+		this.contexts = config.contexts()
+			.stream()
 			.filter((name) -> PropertyKey.withoutProfile(name).equals(this.application))
-			.distinct()
 			.toList();
+		Snapshot records = config.records();
+		Map<String, PropertyVersion> versions = reader.read(this.contexts.stream()
+			.flatMap((name) -> config.historyFolders(name).stream())
+			.flatMap((folder) -> records.children(folder.path()).stream())
+			.toList());
 		for (String name : this.contexts) {
-			Map<String, PropertyNodes> stored = PropertyNodes.findBelow(values, tree.pathOf(name));
-			for (Node folder : records.children(ConfigTree.HISTORY_ROOT + "/" + name)) {
+			Map<String, PropertyNodes> stored = config.getProperties(name);
+			for (Node folder : config.historyFolders(name)) {
 				PropertyKey key = new PropertyKey(name, ConfigZnodes.keyOf(folder.name()));
-				this.properties.add(new PropertyHistory(key, folder.czxid(), readRecords(tree, records, folder),
-						stored.remove(key.key())));
+				this.properties.add(new PropertyHistory(key, folder.czxid(),
+						bySequenceNumber(records.children(folder.path()), versions), stored.remove(key.key())));
 			}
 			stored.forEach((key, nodes) -> this.properties
 				.add(new PropertyHistory(new PropertyKey(name, key), PropertyHistory.NEVER, new TreeMap<>(), nodes)));
@@ -67,11 +73,12 @@ final class ApplicationHistory {
 			.thenComparing((each) -> each.key().key()));
 	}
 
-	private static NavigableMap<Integer, PropertyVersion> readRecords(ConfigTree tree, Snapshot records, Node folder) {
+	private static NavigableMap<Integer, PropertyVersion> bySequenceNumber(Collection<Node> records,
+			Map<String, PropertyVersion> byPath) {
 		NavigableMap<Integer, PropertyVersion> versions = new TreeMap<>();
-		for (Node record : records.children(folder.path())) {
-			PropertyVersion version = tree.parse(record);
-			if (version != null && record.name().matches("v[01]\\d{9}")) {
+		for (Node record : records) {
+			PropertyVersion version = byPath.get(record.path());
+			if (version != null && RECORD_NAME.matcher(record.name()).matches()) {
 				versions.put(Integer.parseInt(record.name().substring(1)), version);
 			}
 		}

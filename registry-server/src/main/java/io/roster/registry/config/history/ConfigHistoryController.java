@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.http.problem.InvalidRequestException;
-import io.roster.registry.config.ConfigTree;
 import io.roster.registry.config.FreshReads;
 import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.VersionReader;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -31,7 +31,7 @@ class ConfigHistoryController {
 
 	private static final int MAX_STEPS = 1000;
 
-	private final ConfigTree tree;
+	private final VersionReader versions;
 
 	private final FreshReads reads;
 
@@ -43,10 +43,10 @@ class ConfigHistoryController {
 					defaultValue = "100") int limit) {
 		String valid = PropertyKey.requireValidApplication(application);
 		int maxSteps = InvalidRequestException.checked("limit", limit, MAX_STEPS);
-		return this.reads.respond((isBehind) -> {
-			ApplicationHistory history = new ApplicationHistory(this.tree, valid);
+		return this.reads.respond((snapshot) -> {
+			ApplicationHistory history = new ApplicationHistory(snapshot, this.versions, valid);
 			List<Step> steps = history.steps();
-			return new StepsView(history.application(), isBehind || this.tree.isStale(), steps.size(),
+			return new StepsView(history.application(), snapshot.isStale(), steps.size(),
 					steps.stream().limit(maxSteps).toList());
 		});
 	}
@@ -58,9 +58,9 @@ class ConfigHistoryController {
 			@Parameter(description = "The step.", example = "4294967320") @PathVariable String version) {
 		String valid = PropertyKey.requireValidApplication(application);
 		String step = Step.requireValidVersion(version);
-		return this.reads.respond((isBehind) -> {
-			ApplicationHistory history = new ApplicationHistory(this.tree, valid);
-			return StepDiffView.of(history, history.requireStep(step), isBehind || this.tree.isStale());
+		return this.reads.respond((snapshot) -> {
+			ApplicationHistory history = new ApplicationHistory(snapshot, this.versions, valid);
+			return StepDiffView.of(history, history.requireStep(step), snapshot.isStale());
 		});
 	}
 

@@ -49,8 +49,15 @@ record PropertyHistory(PropertyKey key, long since, NavigableMap<Integer, Proper
 		if (this.since > version) {
 			return false;
 		}
-		Map.Entry<Integer, PropertyVersion> oldest = this.records.firstEntry();
-		return oldest == null || (oldest.getKey() > 0 && versionOf(oldest.getKey()) > version);
+		// Records that are trimmed while they are read can leave a gap in the middle.
+		int expected = 0;
+		for (int number : this.records.keySet()) {
+			if (versionOf(number) > version) {
+				return number != expected;
+			}
+			expected = number + 1;
+		}
+		return this.records.isEmpty();
 	}
 
 	/** Returns whether the property has not been written since the given record. */

@@ -19,6 +19,9 @@ record Refusal(Cause cause, List<PropertyKey> properties) {
 
 	static final String MAY_BE_COPY = "another program may have copied or restored its record";
 
+	/** The explanation of {@link Cause#TRIMMED}, after the name of a property. */
+	static final String WAS_TRIMMED = "its old versions were trimmed (roster.config.versions or max-memory)";
+
 	/** The explanation of {@link Cause#TOO_OLD}. */
 	static final String MAY_BE_FORGOTTEN = "it is older than %d days, and deleted properties are forgotten by then"
 		.formatted(OldVersions.KEPT_AFTER_DELETION.toDays());

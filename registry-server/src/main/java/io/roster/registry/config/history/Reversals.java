@@ -11,6 +11,7 @@ import io.roster.registry.config.ConfigTree;
 import io.roster.registry.config.ConfigWriter;
 import io.roster.registry.config.StepGuard;
 import io.roster.registry.config.ValueRules;
+import io.roster.registry.config.VersionReader;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.Reversal;
@@ -29,6 +30,8 @@ class Reversals {
 	private final Coordination coordination;
 
 	private final ConfigTree tree;
+
+	private final VersionReader versions;
 
 	private final ConfigWriter writer;
 
@@ -66,9 +69,10 @@ class Reversals {
 	}
 
 	private CompletableFuture<ApplicationHistory> readHistory(String application) {
-		return this.tree.catchUp()
-			.thenCompose((done) -> this.changes.caughtUp())
-			.thenApplyAsync((done) -> new ApplicationHistory(this.tree, application), this.threads::execute);
+		return this.tree.read()
+			.thenCompose((snapshot) -> this.changes.caughtUp().thenApply((done) -> snapshot.requireWhole()))
+			.thenApplyAsync((snapshot) -> new ApplicationHistory(snapshot, this.versions, application),
+					this.threads::execute);
 	}
 
 	private ReversalPlan validate(ReversalPlan plan) {

@@ -156,7 +156,8 @@ final class Rollback {
 		return switch (gap.cause()) {
 			case TOO_OLD -> Refusal.MAY_BE_FORGOTTEN;
 			case RESTORED -> Refusal.MAY_BE_COPY;
-			case TRIMMED, WRITTEN_AGAIN -> gap.properties().get(0) + " was written too often since";
+			case TRIMMED, WRITTEN_AGAIN ->
+				"the value of " + gap.properties().get(0) + " is no longer known, because " + Refusal.WAS_TRIMMED;
 			case OTHER_PROGRAM -> "another program has changed " + gap.properties().get(0);
 		};
 	}

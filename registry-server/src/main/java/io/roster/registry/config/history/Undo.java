@@ -58,14 +58,14 @@ final class Undo {
 	private static void requireNoPartOf(Step step, PropertyHistory property) {
 		if (property.mayHaveLost(step)) {
 			throw incomplete(step, Refusal.of(Cause.TRIMMED, property.key()),
-					property.key() + " was written too often since, and may have been a part of it");
+					property.key() + " may have been a part of it, and " + Refusal.WAS_TRIMMED);
 		}
 	}
 
 	private static PastValue requireKnown(PastValue earlier, Step step, PropertyKey key) {
 		if (earlier.gap() != null) {
 			throw incomplete(step, Refusal.of(earlier.gap(), key),
-					"the earlier value of " + key + " is no longer known");
+					"the earlier value of " + key + " is no longer known, because " + Refusal.WAS_TRIMMED);
 		}
 		return earlier;
 	}

@@ -48,7 +48,7 @@ class OtherPrograms {
 	/** Fails for a path whose owner is not known yet. */
 	void requireKnownOwner(String path) {
 		if (ZnodeRoots.isIn(path, this.config.root())) {
-			this.config.requireLoadedValues();
+			this.config.latest().requireLoadedValues();
 		}
 	}
 

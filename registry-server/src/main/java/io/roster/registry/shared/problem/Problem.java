@@ -99,6 +99,10 @@ public enum Problem implements ProblemType {
 			"Remove instances, or raise roster.registrations.max-names, max-data or max-percent-per-principal, "
 					+ "or the heap; nothing was changed."),
 
+	/** The configuration would exceed its budget, even without old versions. */
+	TOO_MUCH_CONFIG(HttpStatus.TOO_MANY_REQUESTS, "The configuration takes too much space",
+			"Delete or shorten values, or raise the heap or roster.config.max-memory; nothing was changed."),
+
 	/** ZooKeeper refuses a write because of a quota. */
 	QUOTA_EXCEEDED(HttpStatus.TOO_MANY_REQUESTS, "The ZooKeeper quota is full",
 			"Deregister instances, release locks, or ask an operator of the ensemble to raise the quota; nothing was changed."),

@@ -25,6 +25,7 @@ import io.roster.registry.Problems;
 import io.roster.registry.config.ConfigTree;
 import io.roster.registry.config.Edit;
 import io.roster.registry.config.StepGuard;
+import io.roster.registry.config.VersionReader;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.Reversal;
 import org.apache.zookeeper.data.Stat;
@@ -189,11 +190,12 @@ class ConfigRollbackTests extends AbstractServerTests {
 	}
 
 	@Test
-	void aDeletionNeedsNoEntryInTheChangeLog(@Autowired ConfigTree tree) throws Exception {
+	void aDeletionNeedsNoEntryInTheChangeLog(@Autowired ConfigTree tree, @Autowired VersionReader reader)
+			throws Exception {
 		step("unset", "a=1", "b=1");
 		String good = step("unset", "b");
 		step("unset", "a=2");
-		ApplicationHistory history = new ApplicationHistory(tree, "unset");
+		ApplicationHistory history = new ApplicationHistory(tree.read().get(), reader, "unset");
 		Rollback rollback = new Rollback(history, new ForgottenProperties(List.of()), (version) -> false,
 				Instant.now());
 		assertThat(rollback.plan(Reversal.rollbackTo(good)).edits()).map(Edit::value).containsExactly("1");
@@ -256,14 +258,13 @@ class ConfigRollbackTests extends AbstractServerTests {
 	}
 
 	@Test
-	void anOldStepIsProvenUntilAPropertyIsForgotten(@Autowired ConfigTree tree, @Autowired Coordination coordination)
-			throws Exception {
+	void anOldStepIsProvenUntilAPropertyIsForgotten(@Autowired ConfigTree tree, @Autowired VersionReader reader,
+			@Autowired Coordination coordination) throws Exception {
 		step("stable", "a=0", "b=1");
 		String good = step("stable", "a=1");
 		step("stable", "a=2", "b", "c=1");
 		Callable<ReversalPlan> monthsLater = () -> {
-			tree.catchUp().get();
-			ApplicationHistory history = new ApplicationHistory(tree, "stable");
+			ApplicationHistory history = new ApplicationHistory(tree.read().get(), reader, "stable");
 			ForgottenProperties forgotten = ForgottenProperties.read(history, tree, Znodes.of(coordination)).get();
 			return new Rollback(history, forgotten, (version) -> false, Instant.now().plus(Duration.ofDays(90)))
 				.plan(Reversal.rollbackTo(good));

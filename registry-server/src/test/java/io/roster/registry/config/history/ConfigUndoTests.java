@@ -12,6 +12,7 @@ import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
 import io.roster.registry.config.ConfigTree;
+import io.roster.registry.config.VersionReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,7 +94,8 @@ class ConfigUndoTests extends AbstractServerTests {
 		for (int i = 0; i < 20; i++) {
 			step("trimmed", "{'key':'busy','value':'" + i + "'}");
 		}
-		assertRefused("trimmed", release, "'busy' of trimmed was written too often");
+		assertRefused("trimmed", release,
+				"'busy' of trimmed may have been a part of it, and its old versions were trimmed");
 	}
 
 	@Test
@@ -114,10 +116,10 @@ class ConfigUndoTests extends AbstractServerTests {
 	}
 
 	@Test
-	void aStepOlderThanTheHistoryOfDeletionsIsRefused(@Autowired ConfigTree tree) throws Exception {
+	void aStepOlderThanTheHistoryOfDeletionsIsRefused(@Autowired ConfigTree tree, @Autowired VersionReader reader)
+			throws Exception {
 		step("aged", "{'key':'a','value':'1'}");
-		tree.catchUp().get();
-		ApplicationHistory history = new ApplicationHistory(tree, "aged");
+		ApplicationHistory history = new ApplicationHistory(tree.read().get(), reader, "aged");
 		Step step = history.steps().get(0);
 		Instant day29 = step.at().plus(Duration.ofDays(29));
 		assertThat(Undo.plan(history, step, (version) -> true, day29).edits()).hasSize(1);

@@ -1,0 +1,107 @@
+package io.roster.registry.config;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Node;
+import io.roster.coordination.thread.Tasks;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.Znodes;
+import io.roster.registry.shared.problem.Problem;
+import lombok.RequiredArgsConstructor;
+
+import org.springframework.stereotype.Component;
+
+/**
+ * Reads the versions in history records: the recent ones from memory, and the older ones
+ * from ZooKeeper. A record never changes, so it still belongs to its snapshot when it is
+ * read. The methods block, and must not be called on ZooKeeper's event thread.
+ */
+@Component
+@RequiredArgsConstructor
+public class VersionReader {
+
+	/** The size of a request and its response. Half of the default jute.maxbuffer. */
+	private static final int BATCH_BYTES = 512 * 1024;
+
+	/** The size of a stat and of the headers of one read. */
+	private static final int READ_OVERHEAD_BYTES = 100;
+
+	private final Coordination coordination;
+
+	private final ConfigTree tree;
+
+	/**
+	 * Returns the versions of a property, newest first. Throws a "no such property"
+	 * problem if there are none.
+	 */
+	VersionsView versions(ConfigSnapshot snapshot, PropertyKey key) {
+		PropertyNodes current = snapshot.getProperties(key.application()).get(key.key());
+		List<PropertyVersion> versions = ConfigSnapshot.merge(read(snapshot.recordsOf(key)).values(), current);
+		if (versions.isEmpty()) {
+			throw Problem.NO_SUCH_PROPERTY.exception(key + " is not there.");
+		}
+		return new VersionsView(key.application(), key.key(), snapshot.isStale(), versions);
+	}
+
+	/**
+	 * Returns the versions by the paths of their records, without invalid records and
+	 * those that have been trimmed since. Fails if ZooKeeper is needed, and unreachable.
+	 */
+	public Map<String, PropertyVersion> read(Collection<Node> records) {
+		Map<String, PropertyVersion> versions = new HashMap<>();
+		List<String> batch = new ArrayList<>();
+		int bytes = 0;
+		for (Node record : records) {
+			if (record.data() != null || record.stat() == null) {
+				add(record, versions);
+				continue;
+			}
+			int size = PropertyNodes.stat(record).getDataLength()
+					+ record.path().getBytes(StandardCharsets.UTF_8).length + READ_OVERHEAD_BYTES;
+			if (bytes + size > BATCH_BYTES) {
+				readBatch(batch, versions);
+				batch = new ArrayList<>();
+				bytes = 0;
+			}
+			if (size <= BATCH_BYTES || fitsIntoResponse(size)) {
+				batch.add(record.path());
+				bytes += size;
+			}
+		}
+		readBatch(batch, versions);
+		return versions;
+	}
+
+	/** A larger response would break the connection. */
+	private static boolean fitsIntoResponse(int bytes) {
+		return bytes < 2 * BATCH_BYTES;
+	}
+
+	private void readBatch(List<String> paths, Map<String, PropertyVersion> versions) {
+		if (paths.isEmpty()) {
+			return;
+		}
+		if (this.tree.isStale()) {
+			throw Problem.ENSEMBLE_UNREACHABLE.exception("Old versions are read from ZooKeeper.");
+		}
+		for (Reply reply : Tasks.withTimeout(Znodes.of(this.coordination).readAll(paths)).join()) {
+			if (reply.requireDecided().isDone()) {
+				add(reply.node(), versions);
+			}
+		}
+	}
+
+	private void add(Node record, Map<String, PropertyVersion> versions) {
+		PropertyVersion version = this.tree.parse(record);
+		if (version != null) {
+			versions.put(record.path(), version);
+		}
+	}
+
+}
