@@ -18,6 +18,7 @@ import io.roster.acceptance.RunningApplication;
 import io.roster.coordination.Coordination;
 import io.roster.discovery.ReportNode;
 import org.apache.zookeeper.Op;
+import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooKeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -79,7 +80,7 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		ReportNode.BUCKETS.forEach((bucket) -> own.ensurePath(bucket).join());
 		Parallel.forEach(IntStream.range(0, this.services), (n) -> own.ensurePath("/services/" + service(n)).join());
 		int instances = this.services * this.instancesEach;
-		Parallel.forEach(IntStream.range(0, instances), (n) -> commit(own, InstanceZnodes.create(n, this::service)));
+		Parallel.forEach(IntStream.range(0, instances), (n) -> commit(own, instance(n)));
 		Parallel.forEach(IntStream.range(0, this.locks * this.holdersEach), (n) -> acquire(server, n));
 		Parallel.forEach(IntStream.range(0, this.services), (n) -> configure(server, service(n)));
 		write(server, "application", List.of(0), 0);
@@ -90,6 +91,11 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 				.valueStream()
 				.mapToInt((service) -> service.path("instances").asInt())
 				.sum()).isEqualTo(instances));
+	}
+
+	/** The server would correct any other ACL. */
+	private List<Op> instance(int number) {
+		return InstanceZnodes.create(number, this::service, Ids.CREATOR_ALL_ACL);
 	}
 
 	private void acquire(RunningApplication server, int holder) {
@@ -117,7 +123,7 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 	 * server cannot repeat an earlier answer.
 	 */
 	void change(RunningApplication server, Coordination own, int round) {
-		List<Op> znodes = InstanceZnodes.create(this.services * this.instancesEach, this::service);
+		List<Op> znodes = instance(this.services * this.instancesEach);
 		commit(own, znodes);
 		commit(own, znodes.stream().map((znode) -> Op.delete(znode.getPath(), -1)).toList());
 		write(server, service(0), List.of(1), RELEASES + round);

@@ -11,6 +11,7 @@ import io.roster.discovery.ReportNode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.data.ACL;
 
 /**
  * The znodes of an application in the layout {@code by-service}: its instance, and the
@@ -26,6 +27,10 @@ final class InstanceZnodes {
 	 * @param services returns the service of the instance with a given number
 	 */
 	static List<Op> create(int number, IntFunction<String> services) {
+		return create(number, services, Ids.OPEN_ACL_UNSAFE);
+	}
+
+	static List<Op> create(int number, IntFunction<String> services, List<ACL> acl) {
 		String service = services.apply(number);
 		String caller = "{\"application\":\"" + service + "\",\"instance\":\"10.0." + (number >> 8 & 255) + "."
 				+ (number & 255) + ":8790\",";
@@ -35,17 +40,15 @@ final class InstanceZnodes {
 			.collect(Collectors.joining(",", "\"calls\":[", "]}"));
 		String values = "\"revision\":\"1\",\"evidence\":true,\"publicReasons\":true,\"contexts\":[\"/config/application\",\"/config/"
 				+ service + "\"]}";
-		return List.of(ephemeral("/services/" + service + "/" + UUID.randomUUID(), Fixtures.data(service, number, 0)),
-				report(caller + calls), report(caller + values));
+		String path = "/services/" + service + "/" + UUID.randomUUID();
+		return List.of(Op.create(path, Fixtures.data(service, number, 0), acl, CreateMode.EPHEMERAL),
+				report(caller + calls, acl), report(caller + values, acl));
 	}
 
-	private static Op report(String json) {
+	private static Op report(String json, List<ACL> acl) {
 		String name = UUID.randomUUID() + "-1";
-		return ephemeral(ReportNode.ROOT + "/" + name.charAt(0) + "/" + name, json.getBytes(StandardCharsets.UTF_8));
-	}
-
-	private static Op ephemeral(String path, byte[] data) {
-		return Op.create(path, data, Ids.OPEN_ACL_UNSAFE, CreateMode.EPHEMERAL);
+		String path = ReportNode.ROOT + "/" + name.charAt(0) + "/" + name;
+		return Op.create(path, json.getBytes(StandardCharsets.UTF_8), acl, CreateMode.EPHEMERAL);
 	}
 
 }
