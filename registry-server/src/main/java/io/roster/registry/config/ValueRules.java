@@ -1,19 +1,17 @@
 package io.roster.registry.config;
 
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayDeque;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 import io.roster.http.problem.InvalidRequestException;
 import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.security.crypto.encrypt.TextEncryptor;
@@ -28,11 +26,6 @@ import org.springframework.stereotype.Component;
 public class ValueRules {
 
 	private static final String CIPHER = "{cipher}";
-
-	/**
-	 * The pattern that captures the name in a placeholder, without the default value.
-	 */
-	private static final Pattern PLACEHOLDER = Pattern.compile("(?<!\\\\)\\$\\{([^{}:]+)");
 
 	/**
 	 * The pattern of a line that starts a new entry in a YAML or properties file.
@@ -70,12 +63,10 @@ public class ValueRules {
 	 * {@link #validate(List)}.
 	 */
 	Consumer<Edit> validatorFor(List<Edit> edits) {
-		Map<String, Map<String, String>> knownValues = new HashMap<>();
+		ValuesAfterEdits values = new ValuesAfterEdits(edits);
 		return (edit) -> {
 			if (edit.value() != null) {
-				Map<String, String> visibleValues = knownValues.computeIfAbsent(edit.key().application(),
-						(application) -> getValuesAfterEdits(application, edits));
-				validate(edit.key(), edit.value(), visibleValues);
+				validate(edit.key(), edit.value(), values.cyclesOf(edit.key().application()));
 			}
 		};
 	}
@@ -94,7 +85,7 @@ public class ValueRules {
 		}
 	}
 
-	private void validate(PropertyKey key, String value, Map<String, String> knownValues) {
+	private void validate(PropertyKey key, String value, PlaceholderCycles cycles) {
 		int bytes = value.getBytes(StandardCharsets.UTF_8).length;
 		long maxBytes = this.properties.maxValueSize().toBytes();
 		if (bytes > maxBytes) {
@@ -107,7 +98,7 @@ public class ValueRules {
 					+ "' begins with {cipher}, and registry-server cannot decrypt it. An application that cannot "
 					+ "decrypt one value binds no change at all. Set encrypt.key to the key of your applications.");
 		}
-		if (refersTo(key.key(), value, knownValues)) {
+		if (cycles.leadsBackTo(key.key())) {
 			throw new InvalidRequestException("value",
 					"The placeholders of the value lead back to '" + key.key() + "' itself, and cannot be resolved.");
 		}
@@ -139,15 +130,45 @@ public class ValueRules {
 		return hasEntry;
 	}
 
-	private Map<String, String> getValuesAfterEdits(String application, List<Edit> edits) {
-		Map<String, String> knownValues = new HashMap<>();
-		for (String context : List.of("application", application.split(",", 2)[0], application)) {
-			Map<String, String> values = new HashMap<>();
-			this.tree.getProperties(context).forEach((name, nodes) -> values.put(name, nodes.value()));
-			for (Edit edit : edits) {
-				if (!edit.key().application().equals(context)) {
-					continue;
+	/** The values that applications will see, which are read when they are needed. */
+	private final class ValuesAfterEdits {
+
+		private final Map<String, List<Edit>> editsByContext;
+
+		private final Map<String, Map<String, String>> valuesByContext = new HashMap<>();
+
+		private String searchedContext = "";
+
+		private @Nullable PlaceholderCycles cycles;
+
+		ValuesAfterEdits(List<Edit> edits) {
+			this.editsByContext = edits.stream().collect(Collectors.groupingBy((edit) -> edit.key().application()));
+		}
+
+		/** Keeps only the latest search, because each may cover all shared values. */
+		PlaceholderCycles cyclesOf(String context) {
+			if (this.cycles == null || !this.searchedContext.equals(context)) {
+				List<String> byPriority = List.of(context, context.split(",", 2)[0], "application");
+				this.searchedContext = context;
+				this.cycles = new PlaceholderCycles((name) -> find(name, byPriority));
+			}
+			return this.cycles;
+		}
+
+		private String find(String name, List<String> contexts) {
+			for (String context : contexts) {
+				String value = this.valuesByContext.computeIfAbsent(context, this::read).get(name);
+				if (value != null) {
+					return value;
 				}
+			}
+			return "";
+		}
+
+		private Map<String, String> read(String context) {
+			Map<String, String> values = new HashMap<>();
+			ValueRules.this.tree.getProperties(context).forEach((name, nodes) -> values.put(name, nodes.value()));
+			for (Edit edit : this.editsByContext.getOrDefault(context, List.of())) {
 				if (edit.value() != null) {
 					values.put(edit.key().key(), edit.value());
 				}
@@ -155,24 +176,9 @@ public class ValueRules {
 					values.remove(edit.key().key());
 				}
 			}
-			knownValues.putAll(values);
+			return values;
 		}
-		return knownValues;
-	}
 
-	private static boolean refersTo(String key, String value, Map<String, String> knownValues) {
-		Set<String> seen = new HashSet<>();
-		Deque<String> texts = new ArrayDeque<>(List.of(value));
-		while (!texts.isEmpty() && !seen.contains(key)) {
-			Matcher placeholders = PLACEHOLDER.matcher(texts.remove());
-			while (placeholders.find()) {
-				String name = placeholders.group(1);
-				if (seen.add(name)) {
-					texts.add(knownValues.getOrDefault(name, ""));
-				}
-			}
-		}
-		return seen.contains(key);
 	}
 
 }
