@@ -140,15 +140,3 @@ test('a sentence names at most ten keys', () => {
   assert.equal(nameKeys([...'abcdefghij']), 'a, b, c, d, e, f, g, h, i, j');
   assert.equal(nameKeys([...'abcdefghijkl']), 'a, b, c, d, e, f, g, h, i, j and 2 more');
 });
-
-test('masks are not renumbered, because their secrets would stay behind', async () => {
-  const originals = { 'keys[0]': '******', 'keys[1]': '******', pool: '1' };
-  const stored = applicationWith(originals);
-  stored.properties['keys[0]'].masked = true;
-  stored.properties['keys[1]'].masked = true;
-  const draft = { ...draftOf(originals), properties: stored.properties };
-  answerWith(fileWith({ 'keys[1]': '******', pool: '1' }), stored);
-  await assert.rejects(reviewDraft(draft), /The list keys has masks/);
-  answerWith(fileWith({ ...originals, pool: '2' }), stored);
-  assert.deepEqual(effects(await reviewDraft(draft)), ['pool changed']);
-});

@@ -41,6 +41,11 @@ test('the server gets the text unchanged, and chooses its format', async () => {
   }
 });
 
+test('the refusal of a list with masks names the list', async () => {
+  answerWith({ status: 400, cause: 'MASKED_LIST', key: 'users' });
+  await assert.rejects(parseText('shop', 'users[0].password=******'), /users/);
+});
+
 test('the values are the changed and the unchanged lines, without deletions', async () => {
   answerWith({
     changes: [{ key: 'a', value: '' }, { key: 'b[1]', before: 'y' }],

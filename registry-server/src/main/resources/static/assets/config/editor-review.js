@@ -20,8 +20,6 @@ const EFFECTS = ['conflict', 'deleted', 'changed', 'added'];
 
 const MAX_NAMED_KEYS = 10;
 
-const LIST_INDEX = /\[\d+]/;
-
 function effectOf(before, value, isChangedMeanwhile) {
   if (isChangedMeanwhile) {
     return 'conflict';
@@ -73,23 +71,6 @@ function compare({ opened, originals, properties }, stored, result, masks) {
 }
 
 /**
- * Rejects edits that may have moved the elements of a list with several masks. Masks look the same,
- * so each secret would stay at its old index.
- */
-function requireMasksInPlace(stored, result) {
-  const elements = [...stored].filter(([key]) => LIST_INDEX.test(key));
-  for (const [list, members] of Map.groupBy(elements, ([key]) => key.split(LIST_INDEX)[0])) {
-    const masked = members.filter(([, property]) => property.masked);
-    const isKept = ([key, { value }]) => result.get(key) === value;
-    const changed = members.filter((member) => !member[1].masked && !isKept(member));
-    const mayHaveMoved = changed.length > 1 || members.some(([key]) => !result.has(key));
-    if (masked.length > 1 && masked.some(isKept) && mayHaveMoved) {
-      throw new Error(t('editor.masked.list', { list }));
-    }
-  }
-}
-
-/**
  * Returns the changes of a draft, with the notes about them. If the changes leave gaps in lists,
  * the review has missingKeys, and withoutGaps is the review of the renumbered lists.
  */
@@ -103,7 +84,6 @@ export async function reviewDraft(draft) {
   const { properties } = await callApi('GET', apiPath`config/${application}`, { signal, headers });
   const stored = new Map(Object.entries(properties));
   const result = applyEdits(stored, originals, values);
-  requireMasksInPlace(stored, result);
   const review = { ...notes, ...compare(draft, stored, result, masks) };
   const gaps = findGaps(stored.keys(), result.keys());
   if (gaps.size === 0) {

@@ -69,6 +69,9 @@ async function compareText(application, text, options) {
       }
       throw errorInLine('editor.profile', lineOfProfile(text));
     }
+    if (cause === 'MASKED_LIST') {
+      throw new Error(t('editor.masked.list', { list: key }));
+    }
     if (cause in MESSAGES) {
       throw errorInLine(MESSAGES[cause], line, { first: firstLine, key });
     }

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.registry.config.file.ConfigFile;
+import io.roster.registry.config.file.Expansion;
 import io.roster.registry.config.file.FileFormat;
 import io.roster.registry.shared.secrets.Maskable;
 import io.roster.registry.shared.secrets.SecretAccess;
@@ -63,10 +64,20 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		return config.requireLoadedValues()
 			.children(config.root())
 			.stream()
+			.filter((node) -> node.name().startsWith(application))
 			.map((node) -> node.name().split(",", -1))
 			.filter((parts) -> parts.length == 2 && parts[0].equals(application))
 			.map((parts) -> parts[1])
 			.toList();
+	}
+
+	/** Returns the size of the stored values that the changes repeat. */
+	long sizeOfReplacedValues() {
+		long size = 0;
+		for (Line line : this.changes) {
+			size += (line.before != null) ? Expansion.sizeOf(line.key, line.before.length()) : 0;
+		}
+		return size;
 	}
 
 	DiffView withWarnings(List<String> messages) {
@@ -92,6 +103,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		Map<String, PropertyNodes> stored = config.getProperties(PropertyKey.withProfile(application, profile));
 		Set<String> keys = new TreeSet<>(values.keySet());
 		keys.addAll(stored.keySet().stream().filter(isReplaced).toList());
+		MaskedLists.requireMasksInPlace(stored, values);
 		keys.forEach((key) -> addLine(profile, key, stored.get(key), values.get(key)));
 	}
 

@@ -3,6 +3,7 @@ package io.roster.registry.config;
 import java.util.Map;
 
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.config.file.Expansion;
 import io.roster.registry.config.file.RepositoryFiles;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -21,11 +22,11 @@ record FilesBody(
 	 * Returns the files as the {@link RepositoryFiles} of the application. Rejects the
 	 * request if the files or any of their texts are missing.
 	 */
-	RepositoryFiles read(String application) {
+	RepositoryFiles read(String application, Expansion expansion) {
 		if (this.files == null || this.files.containsValue(null)) {
 			throw new InvalidRequestException("files", "files needs the text of each file, by the file's name.");
 		}
-		return new RepositoryFiles(application, this.files);
+		return new RepositoryFiles(application, this.files, expansion);
 	}
 
 }

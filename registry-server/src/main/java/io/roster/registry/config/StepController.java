@@ -11,8 +11,10 @@ import java.util.stream.Collectors;
 
 import io.roster.coordination.thread.Tasks;
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.WriterThreads;
 import io.roster.registry.config.file.ConfigFile;
+import io.roster.registry.config.file.Expansion;
 import io.roster.registry.config.file.FileProblem;
 import io.roster.registry.config.file.RepositoryFiles;
 import io.roster.registry.shared.changes.Author;
@@ -22,6 +24,7 @@ import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 
+import org.springframework.http.HttpStatus;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
@@ -35,11 +38,14 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @Tag(name = "Configuration")
 @RestController
-@RequestMapping("/api/v1/config/{application}")
+@RequestMapping("/api/v1")
 @RequiredArgsConstructor
 class StepController {
 
 	private static final int MAX_LISTED_PROBLEMS = 1000;
+
+	private static final Set<Integer> BAD_FILE_STATUSES = Set.of(HttpStatus.BAD_REQUEST.value(),
+			HttpStatus.CONTENT_TOO_LARGE.value());
 
 	private final ConfigTree tree;
 
@@ -53,7 +59,7 @@ class StepController {
 	 * Validates the changes, applies them atomically, and returns their version and time.
 	 */
 	@Operation(summary = "Change several properties", description = "All or none, in one transaction of up to 1 MB.")
-	@PostMapping
+	@PostMapping("/config/{application}")
 	CompletableFuture<StepView> changeProperties(@PathVariable String application, @RequestBody StepBody body,
 			HttpServletRequest request) {
 		List<Edit> edits = body.toEdits(PropertyKey.requireValidApplication(application));
@@ -69,7 +75,7 @@ class StepController {
 	@Operation(summary = "List what a file would change",
 			description = "With checkProperties, a YAML or properties file is rejected if a document has two values "
 					+ "for a property. So is nested YAML in a properties file.")
-	@PostMapping("/file/diff")
+	@PostMapping("/config/{application}/file/diff")
 	CompletableFuture<DiffView> compareFile(@PathVariable String application, @RequestBody FileBody body, @Parameter(
 			description = "Whether to reject two values for a property in one document, and nested YAML in properties. "
 					+ "The problem has line. For properties, it also has the cause NESTED_YAML, or DUPLICATE with key and firstLine",
@@ -93,20 +99,72 @@ class StepController {
 	@Operation(summary = "List what the files of an application would change",
 			description = "The files have the names and priorities of Spring Cloud Config Server. "
 					+ "Shared files such as application.yml may be added, to get warnings about their priority.")
-	@PostMapping("/files/diff")
+	@PostMapping("/config/{application}/files/diff")
 	CompletableFuture<DiffView> compareFiles(@PathVariable String application, @RequestBody FilesBody body,
 			HttpServletRequest request) {
 		String valid = PropertyKey.requireValidApplication(application);
-		RepositoryFiles files = body.read(valid);
+		RepositoryFiles files = body.read(valid, new Expansion());
+		return compareAndValidate(valid, (config) -> compare(valid, files, body, config), request);
+	}
+
+	/**
+	 * Compares the files of several applications, as {@link #compareFiles} does. Begins
+	 * no further application once the request has reached the limit of an
+	 * {@link Expansion}, so that a repository of any size needs little memory.
+	 */
+	@Operation(summary = "List what the files of several applications would change",
+			description = "The answer ends once the files have expanded to 4 MB. "
+					+ "Ask again for the applications that it lacks.")
+	@PostMapping("/config-files/diff")
+	CompletableFuture<RepositoryDiffView> compareRepository(@RequestBody RepositoryBody body,
+			HttpServletRequest request) {
+		Map<String, FilesBody> applications = body.requireApplications();
+		Author author = Author.of(request, null);
+		return Tasks.withCause(Tasks.withTimeout(this.tree.read()).thenApplyAsync((config) -> {
+			ConfigSnapshot whole = config.requireWhole();
+			RepositoryDiffView view = new RepositoryDiffView(new LinkedHashMap<>(), new LinkedHashMap<>());
+			long size = 0;
+			for (Map.Entry<String, FilesBody> application : applications.entrySet()) {
+				FilesBody files = body.withSharedFiles(application.getValue());
+				size += addComparison(view, application.getKey(), files, whole, author);
+				if (size >= Expansion.MAX_SIZE) {
+					break;
+				}
+			}
+			return view;
+		}, this.threads::execute));
+	}
+
+	/** Returns the size that counts towards the limit of the request. */
+	private long addComparison(RepositoryDiffView view, String application, FilesBody body, ConfigSnapshot config, Author author) {
+		Expansion expansion = new Expansion();
+		String problem;
+		try {
+			RepositoryFiles files = body.read(PropertyKey.requireValidApplication(application), expansion);
+			DiffView diff = compare(application, files, body, config);
+			this.writer.validate(diff.toEdits(application), author);
+			view.applications().put(application, diff);
+			return expansion.size() + diff.sizeOfReplacedValues();
+		}
+		catch (InvalidRequestException ex) {
+			problem = ex.reason();
+		}
+		catch (ProblemException ex) {
+			if (!BAD_FILE_STATUSES.contains(ex.getStatusCode().value())) {
+				throw ex;
+			}
+			problem = String.valueOf(ex.getBody().getDetail());
+		}
+		view.problems().put(application, problem);
+		return expansion.size() + Expansion.sizeOf(application, problem.length());
+	}
+
+	private DiffView compare(String application, RepositoryFiles files, FilesBody body, ConfigSnapshot config) {
 		ConfigFile values = files.values();
-		List<String> warnings = files.warnings();
-		boolean prune = Boolean.TRUE.equals(body.prune());
-		return compareAndValidate(valid, (config) -> {
-			DiffView diff = prune ? DiffView.compareWithPruning(valid, values, config)
-					: DiffView.compare(valid, values, config);
-			requireNoProblems(valid, values, diff);
-			return diff.withWarnings(warnings);
-		}, request);
+		DiffView diff = Boolean.TRUE.equals(body.prune()) ? DiffView.compareWithPruning(application, values, config)
+				: DiffView.compare(application, values, config);
+		requireNoProblems(application, values, diff);
+		return diff.withWarnings(files.warnings());
 	}
 
 	private void requireNoProblems(String application, ConfigFile values, DiffView diff) {

@@ -12,6 +12,7 @@ import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -208,6 +209,42 @@ class ConfigStepTests extends AbstractServerTests {
 		assertThat(ApiClient.json(editorDiff("a: 1")).path("format").asString()).isEqualTo("YAML");
 		assertThat(ApiClient.json(diff("twice", "a=1")).has("format")).isFalse();
 		assertThat(ApiClient.json(editorDiff("a=1\nb=2\n}")).path("line").asInt()).isEqualTo(3);
+	}
+
+	@Test
+	void oneRequestComparesSeveralApplicationsUpToTheLimit() throws Exception {
+		step("batch-a", "{'key':'a','value':'1'},{'key':'old','value':'1'},{'key':'password','value':'sesame'}");
+		String huge = "t: &t " + "x".repeat(60_000) + "\\nlist: [" + "*t,".repeat(100) + "]";
+		String body = """
+				{"shared": {"application.yml": "s: 1"}, "applications": {
+				 "batch-a": {"files": {"batch-a.yml": "a: 2"}, "prune": true},
+				 "batch-b": {"files": {"batch-b.yml": "b: ${b}"}},
+				 "batch-c": {"files": {"batch-c.yml": "%s"}},
+				 "batch-d": {"files": {"batch-d.yml": "d: 1"}}}}""".formatted(huge);
+		HttpResponse<String> response = this.api.send("POST", "/api/v1/config-files/diff", body, "Roster-Secrets",
+				"mask");
+		JsonNode answer = ApiClient.json(response);
+		assertThat(response.body()).doesNotContain("sesame", "batch-d");
+		assertThat(answer.at("/applications/batch-a/changes").findValuesAsString("key")).containsExactly("a", "old",
+				"password");
+		assertThat(answer.at("/problems/batch-b").asString()).startsWith("batch-b.yml:1: The placeholders");
+		assertThat(answer.at("/problems/batch-c").asString()).contains("4 MB");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = ';', textBlock = """
+			[{name: b, password: '******'}, {name: a, password: '******'}] ; 400
+			[{name: b, password: '******'}]                                ; 400
+			{'[1]': {name: b, password: '******'}}                         ; 400
+			[{name: a, password: '******'}, {name: c, password: '******'}] ; 200
+			[{name: b, password: two}, {name: a, password: one}]           ; 200
+			""")
+	void masksDoNotMoveWithTheElementsOfAList(String users, int status) throws Exception {
+		step("masked-list", "{'key':'users[0].name','value':'a'},{'key':'users[0].password','value':'one'},"
+				+ "{'key':'users[1].name','value':'b'},{'key':'users[1].password','value':'two'}");
+		HttpResponse<String> answer = diff("masked-list", "users: " + users);
+		assertThat(answer.statusCode()).isEqualTo(status);
+		assertThat(answer.body().contains("The list users has masked passwords")).isEqualTo(status == 400);
 	}
 
 	private HttpResponse<String> editorDiff(String text) throws Exception {

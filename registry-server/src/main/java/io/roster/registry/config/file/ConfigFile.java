@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -29,20 +30,8 @@ import org.springframework.core.env.PropertySource;
 
 /**
  * The values of a configuration file, as Spring Boot reads them.
- *
- * @param profiles the values by profile, with {@link #NO_PROFILE} as the key for values
- * without a profile
- * @param maps the normalized names of the properties that are written as YAML maps. They
- * are needed because Spring Boot names a map entry with a numeric key just like a list
- * element
- * @param respelled a map from each name that a later document replaced with another
- * spelling to that spelling
- * @param origins the file and line of each value, by profile and property name
- * @param problems a problem for each file, document or value that was left out because it
- * cannot be read or stored
  */
-public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> maps, Map<String, String> respelled,
-		Map<String, Map<String, Origin>> origins, List<FileProblem> problems) {
+public final class ConfigFile {
 
 	/**
 	 * The profile name that represents the documents that are always active.
@@ -57,6 +46,35 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 
 	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
 
+	private final Map<String, Map<String, String>> profiles = new TreeMap<>();
+
+	/**
+	 * The normalized names of the properties that are written as YAML maps. Spring Boot
+	 * names a map entry with a numeric key just like a list element.
+	 */
+	private final Set<String> maps = new HashSet<>();
+
+	/** The spelling with which a later document replaced a name, by that name. */
+	private final Map<String, String> respelled = new TreeMap<>();
+
+	/** The file and line of each value, by profile and property name. */
+	private final Map<String, Map<String, Origin>> origins = new HashMap<>();
+
+	private final List<FileProblem> problems = new ArrayList<>();
+
+	private final EarlierKeys keysByName = new EarlierKeys();
+
+	private final EarlierKeys keysByList = new EarlierKeys();
+
+	private final Expansion expansion;
+
+	/**
+	 * Creates a file without values, to be filled with {@link #append}.
+	 */
+	ConfigFile(Expansion expansion) {
+		this.expansion = expansion;
+	}
+
 	/**
 	 * Parses a configuration file.
 	 * @param text the content of the file
@@ -66,7 +84,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * that Roster cannot store
 	 */
 	public static ConfigFile read(String text, @Nullable FileFormat format) {
-		ConfigFile file = empty();
+		ConfigFile file = new ConfigFile(new Expansion());
 		file.append("", text, format, NO_PROFILE);
 		if (!file.problems.isEmpty()) {
 			FileProblem first = file.problems.get(0);
@@ -76,10 +94,19 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	/**
-	 * Creates a new file without values, to be filled with {@link #append}.
+	 * Returns the values by profile, with {@link #NO_PROFILE} as the key for values
+	 * without a profile.
 	 */
-	static ConfigFile empty() {
-		return new ConfigFile(new TreeMap<>(), new HashSet<>(), new TreeMap<>(), new HashMap<>(), new ArrayList<>());
+	public Map<String, Map<String, String>> profiles() {
+		return this.profiles;
+	}
+
+	/**
+	 * Returns a problem for each file, document or value that was left out because it
+	 * cannot be read or stored.
+	 */
+	public List<FileProblem> problems() {
+		return this.problems;
 	}
 
 	/**
@@ -88,14 +115,17 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * cannot be read or stored to the {@link #problems}.
 	 * @param name the name of the file, or an empty string if it has none
 	 * @param fileProfile the profile in the name of the file, or {@link #NO_PROFILE}
+	 * @throws InvalidRequestException if the {@link Expansion} is exceeded
 	 */
 	void append(String name, String text, @Nullable FileFormat format, String fileProfile) {
+		this.expansion.add(Expansion.ENTRY_SIZE);
 		try {
 			for (PropertySource<?> document : parse(text, format)) {
 				appendDocument(name, document, fileProfile);
 			}
 		}
 		catch (InvalidRequestException ex) {
+			this.expansion.requireWithinLimit();
 			// The reason names its line already.
 			FileProblem problem = name.isEmpty() ? new FileProblem(ex.reason(), ex.line())
 					: new Origin(name, null).problem(ex.reason());
@@ -113,6 +143,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 			}
 		}
 		catch (InvalidRequestException ex) {
+			this.expansion.requireWithinLimit();
 			addProblem(locate(name, document, condition), ex.reason());
 		}
 	}
@@ -201,11 +232,14 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	 * @return a predicate on property names
 	 */
 	public Predicate<String> replacedBy(Collection<String> keys) {
-		Set<String> overridingNames = keys.stream()
-			.map(ConfigFile::normalizeName)
-			.collect(Collectors.toCollection(HashSet::new));
-		overridingNames.addAll(findListNames(overridingNames));
+		Set<String> overridingNames = overridingNames(keys);
 		return (key) -> isOverridden(normalizeName(key), overridingNames);
+	}
+
+	private static Set<String> overridingNames(Collection<String> keys) {
+		Set<String> names = keys.stream().map(ConfigFile::normalizeName).collect(Collectors.toCollection(HashSet::new));
+		names.addAll(findListNames(names));
+		return names;
 	}
 
 	private static Set<String> findListNames(Set<String> names) {
@@ -228,17 +262,12 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 	}
 
 	private boolean isOverridden(String name, Set<String> overridingNames) {
-		if (overridingNames.contains(name)) {
-			return true;
-		}
-		Matcher index = INDEX.matcher(name);
-		while (index.find()) {
-			String list = name.substring(0, index.start());
-			if (overridingNames.contains(list) && !this.maps.contains(list)) {
-				return true;
-			}
-		}
-		return false;
+		return overridingNames.contains(name) || listsOf(name).stream()
+			.anyMatch((list) -> overridingNames.contains(list) && !this.maps.contains(list));
+	}
+
+	private static List<String> listsOf(String name) {
+		return INDEX.matcher(name).results().map((index) -> name.substring(0, index.start())).toList();
 	}
 
 	private static String normalizeName(String name) {
@@ -250,7 +279,7 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 
 	private List<PropertySource<?>> load(String text, FileFormat format) {
 		try {
-			return format.load(text, (map) -> this.maps.add(normalizeName(map)));
+			return format.load(text, this.expansion, (map) -> this.maps.add(normalizeName(map)));
 		}
 		catch (IOException | RuntimeException ex) {
 			// The loaders throw many exception types.
@@ -302,29 +331,48 @@ public record ConfigFile(Map<String, Map<String, String>> profiles, Set<String> 
 
 	private List<String> addDocument(Map<String, String> document, String fileProfile) {
 		List<String> active = resolveProfiles(fileProfile, extractProfiles(document));
-		Predicate<String> replaced = replacedBy(document.keySet());
-		this.profiles.forEach((profile, values) -> {
-			if (active.isEmpty() || active.contains(profile)) {
-				recordRespelledNames(values.keySet(), document.keySet());
-				values.keySet().removeIf(replaced);
-			}
-		});
 		List<String> targetProfiles = active.isEmpty() ? List.of(NO_PROFILE) : active;
+		// The parser has counted the values for the first profile.
+		for (String profile : targetProfiles.subList(1, targetProfiles.size())) {
+			this.expansion.add(Expansion.sizeOf(profile, 0));
+			document.forEach((key, value) -> this.expansion.add(Expansion.sizeOf(key, value.length())));
+		}
+		removeReplaced(document.keySet(), active);
 		for (String profile : targetProfiles) {
 			this.profiles.computeIfAbsent(profile, (name) -> new LinkedHashMap<>()).putAll(document);
+			document.keySet().forEach((key) -> index(profile, key));
 		}
 		return targetProfiles;
 	}
 
-	private void recordRespelledNames(Set<String> earlier, Set<String> later) {
+	private void index(String profile, String key) {
+		String name = normalizeName(key);
+		this.keysByName.add(name, profile, key);
+		listsOf(name).forEach((list) -> this.keysByList.add(list, profile, key));
+	}
+
+	/** Removes the earlier values for which {@link #replacedBy} is true. */
+	private void removeReplaced(Set<String> later, List<String> active) {
 		Map<String, String> spellings = new HashMap<>();
 		later.forEach((key) -> spellings.put(normalizeName(key), key));
-		for (String key : earlier) {
-			String spelling = spellings.get(normalizeName(key));
-			if (spelling != null && !later.contains(key)) {
-				this.respelled.put(key, spelling);
+		Set<String> names = overridingNames(later);
+		for (String name : names) {
+			String spelling = spellings.get(name);
+			this.keysByName.remove(name, active, (profile, key) -> {
+				if (removeValue(profile, key) && spelling != null && !later.contains(key)) {
+					this.respelled.put(key, spelling);
+				}
+			});
+		}
+		for (String name : names) {
+			if (!this.maps.contains(name)) {
+				this.keysByList.remove(name, active, this::removeValue);
 			}
 		}
+	}
+
+	private boolean removeValue(String profile, String key) {
+		return Objects.requireNonNull(this.profiles.get(profile)).remove(key) != null;
 	}
 
 	/** An empty list means that the document is always active. */

@@ -4,12 +4,16 @@ import java.io.IOException;
 import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Properties;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import java.util.stream.StreamSupport;
 
 import io.roster.http.problem.InvalidRequestException;
+import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
+import org.yaml.snakeyaml.events.NodeEvent;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -22,6 +26,7 @@ import org.springframework.boot.env.YamlPropertySourceLoader;
 import org.springframework.core.env.PropertySource;
 import org.springframework.core.io.ByteArrayResource;
 import org.springframework.util.Assert;
+import org.springframework.util.StringUtils;
 
 /**
  * The formats of configuration files.
@@ -42,7 +47,8 @@ public enum FileFormat {
 
 	private static final Pattern MALFORMED_ESCAPE = Pattern.compile("\\\\u(?!\\p{XDigit}{4})");
 
-	static final int MAX_NODES = 100_000;
+	/** More nodes, with a key for each value, cannot fit into the {@link Expansion}. */
+	private static final int MAX_NODES = 2 * Expansion.MAX_SIZE / Expansion.ENTRY_SIZE;
 
 	private static final int MAX_DEPTH = 50;
 
@@ -74,13 +80,15 @@ public enum FileFormat {
 	}
 
 	/**
-	 * Parses the text into one property source per document. YAML is validated first, and
-	 * is rejected if a document is not a map, too large or too deep.
+	 * Parses the text into one property source per document. Measures the text first, and
+	 * rejects YAML if a document is not a map, or too deep.
 	 * @param mapNameConsumer a callback that receives the property name of each YAML map
 	 */
-	List<PropertySource<?>> load(String text, Consumer<String> mapNameConsumer) throws IOException {
+	List<PropertySource<?>> load(String text, Expansion expansion, Consumer<String> mapNameConsumer)
+			throws IOException {
 		ByteArrayResource bytes = new ByteArrayResource(text.getBytes(StandardCharsets.UTF_8));
 		if (this == PROPERTIES) {
+			measureProperties(text, expansion);
 			try {
 				return new PropertiesPropertySourceLoader().load("file", bytes, StandardCharsets.UTF_8);
 			}
@@ -89,8 +97,47 @@ public enum FileFormat {
 				throw ex;
 			}
 		}
-		validateYaml(text, mapNameConsumer);
+		validateYaml(text, new YamlWalk(expansion, mapNameConsumer));
 		return new YamlPropertySourceLoader().load("file", bytes);
+	}
+
+	/**
+	 * Counts the values without keeping them. Spring Boot expands {@code name[]=a,b} to a
+	 * value for each element.
+	 */
+	static void measureProperties(String text, Expansion expansion) {
+		Properties counter = new Properties() {
+			@Override
+			public synchronized @Nullable Object put(Object key, Object value) {
+				String name = key.toString().strip();
+				String content = value.toString();
+				long commas = name.endsWith("[]") ? StringUtils.countOccurrencesOf(content, ",") : 0;
+				expansion.add(Expansion.sizeOf(name, 0));
+				expansion.add(commas * Expansion.sizeOf(name, 0) + content.length());
+				return null;
+			}
+		};
+		try {
+			counter.load(new StringReader(text));
+		}
+		catch (IOException | IllegalArgumentException ex) {
+			// Spring Boot's loader stops at the same malformed escape, and reports it.
+		}
+	}
+
+	/** Returns the documents of a YAML text, unless their nodes would fill the heap. */
+	static Iterable<Node> compose(String text) {
+		LoaderOptions options = new LoaderOptions();
+		options.setMaxAliasesForCollections(MAX_NODES);
+		if (text.length() > MAX_NODES) {
+			long nodes = StreamSupport.stream(new Yaml(options).parse(new StringReader(text)).spliterator(), false)
+				.filter(NodeEvent.class::isInstance)
+				.count();
+			if (nodes > MAX_NODES) {
+				throw Expansion.exceeded();
+			}
+		}
+		return new Yaml(options).composeAll(new StringReader(text));
 	}
 
 	/** Spring Boot's message for a malformed escape names no line. */
@@ -110,50 +157,16 @@ public enum FileFormat {
 	 * Spring Boot would read any text but a map as a property named {@code document}, and
 	 * follows aliases without a limit.
 	 */
-	private static void validateYaml(String text, Consumer<String> mapNameConsumer) {
-		LoaderOptions options = new LoaderOptions();
-		options.setMaxAliasesForCollections(MAX_NODES);
-		int nodeBudget = MAX_NODES;
-		for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
+	private static void validateYaml(String text, YamlWalk walk) {
+		for (Node document : compose(text)) {
 			boolean isEmpty = document instanceof ScalarNode scalar && scalar.getValue().isEmpty();
 			if (!isEmpty && !(document instanceof MappingNode)) {
 				int line = document.getStartMark().getLine() + 1;
 				throw new InvalidRequestException("text", "line %d is not of the form 'name: value'".formatted(line),
 						line);
 			}
-			nodeBudget = visitNode(document, nodeBudget, 0, "", mapNameConsumer);
+			walk.visit(document, 0, "", 0);
 		}
-	}
-
-	/** Returns the remaining node budget. */
-	private static int visitNode(Node node, int nodeBudget, int depth, String name, Consumer<String> mapNameConsumer) {
-		Assert.isTrue(nodeBudget > 0 && depth <= MAX_DEPTH,
-				"it has too many values, or an alias that refers to itself");
-		int remaining = nodeBudget - 1;
-		if (node instanceof MappingNode mapping) {
-			mapNameConsumer.accept(name);
-			for (NodeTuple entry : mapping.getValue()) {
-				remaining = visitNode(entry.getKeyNode(), remaining, depth + 1, name, mapNameConsumer);
-				remaining = visitNode(entry.getValueNode(), remaining, depth + 1, appendKey(name, entry.getKeyNode()),
-						mapNameConsumer);
-			}
-		}
-		else if (node instanceof SequenceNode sequence) {
-			for (Node element : sequence.getValue()) {
-				remaining = visitNode(element, remaining, depth + 1, name + "[]", mapNameConsumer);
-			}
-		}
-		return remaining;
-	}
-
-	private static String appendKey(String name, Node key) {
-		if (!(key instanceof ScalarNode scalar) || key.getTag().equals(Tag.MERGE)) {
-			return name;
-		}
-		if (name.length() + scalar.getValue().length() > MAX_NAME_LENGTH) {
-			return name;
-		}
-		return nameOf(name, scalar);
 	}
 
 	/** Returns the property name of a key in the YAML map with the given name. */
@@ -166,6 +179,38 @@ public enum FileFormat {
 			return name + element;
 		}
 		return name + "." + element;
+	}
+
+	/** Measures YAML nodes, and reports the names of the maps. */
+	private record YamlWalk(Expansion expansion, Consumer<String> mapNameConsumer) {
+
+		/**
+		 * The name lacks the keys that are lists or maps, whose size is {@code keysSize}.
+		 */
+		void visit(Node node, int depth, String name, long keysSize) {
+			Assert.isTrue(depth <= MAX_DEPTH, "it is nested too deeply, or has an alias that refers to itself");
+			int valueLength = (node instanceof ScalarNode scalar) ? scalar.getValue().length() : 0;
+			this.expansion.add(Expansion.sizeOf(name, valueLength) + keysSize);
+			if (node instanceof MappingNode mapping) {
+				this.mapNameConsumer.accept(name);
+				mapping.getValue().forEach((entry) -> visitEntry(entry, depth + 1, name, keysSize));
+			}
+			else if (node instanceof SequenceNode sequence) {
+				sequence.getValue().forEach((element) -> visit(element, depth + 1, name + "[]", keysSize));
+			}
+		}
+
+		private void visitEntry(NodeTuple entry, int depth, String mapName, long keysSize) {
+			if (entry.getKeyNode() instanceof ScalarNode key) {
+				String name = key.getTag().equals(Tag.MERGE) ? mapName : nameOf(mapName, key);
+				visit(entry.getValueNode(), depth, name, keysSize);
+				return;
+			}
+			long sizeBefore = this.expansion.size();
+			visit(entry.getKeyNode(), depth, mapName, 0);
+			visit(entry.getValueNode(), depth, mapName, keysSize + this.expansion.size() - sizeBefore);
+		}
+
 	}
 
 }

@@ -10,6 +10,8 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.regex.Pattern;
 
+import io.roster.http.problem.InvalidRequestException;
+
 /**
  * Finds mistakes in properties that Spring Boot accepts: nested YAML, and two values for
  * a property in one document. Spring Boot's loader keeps only the last value and its
@@ -40,8 +42,10 @@ public final class PropertiesMistakes {
 	 * Finds the first mistake. Leaves syntax errors to {@link ConfigFile#read}.
 	 * @param text the content of a properties file
 	 * @return the mistake, if there is one
+	 * @throws InvalidRequestException if the text exceeds the {@link Expansion}
 	 */
 	public static Optional<Mistake> find(String text) {
+		FileFormat.measureProperties(text, new Expansion());
 		List<Entry> entries = split(ConfigFile.withoutByteOrderMarks(text).lines().toList());
 		return findYaml(entries).or(() -> findDuplicate(entries));
 	}

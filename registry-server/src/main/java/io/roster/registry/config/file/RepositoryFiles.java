@@ -27,20 +27,28 @@ public final class RepositoryFiles {
 
 	private final List<Source> sharedFiles = new ArrayList<>();
 
+	private final ConfigFile own;
+
+	private final ConfigFile shared;
+
 	/**
-	 * Classifies the files by name as the application's own files or as shared files,
-	 * without parsing them.
+	 * Classifies the files by name as the application's own files or as shared files, and
+	 * parses them.
 	 * @param application the name of the application, without a profile
 	 * @param texts the content of each file, by file name
+	 * @param expansion counts what the files expand to
 	 * @throws InvalidRequestException if a file has an unknown extension or belongs to
-	 * another application, or if the application has no file
+	 * another application, if the application has no file, or if the files expand too far
 	 */
-	public RepositoryFiles(String application, Map<String, String> texts) {
+	public RepositoryFiles(String application, Map<String, String> texts, Expansion expansion) {
 		this.application = application;
 		texts.forEach(this::add);
 		if (this.ownFiles.isEmpty()) {
 			throw invalid("files has no file of %s, such as %s.yml.".formatted(application, application));
 		}
+		this.own = merge(this.ownFiles, expansion);
+		this.shared = merge(this.sharedFiles, expansion);
+		this.own.problems().addAll(this.shared.problems());
 	}
 
 	private void add(String name, String text) {
@@ -70,13 +78,11 @@ public final class RepositoryFiles {
 	}
 
 	/**
-	 * Merges the application's own files.
+	 * Returns the application's own files, merged.
 	 * @return the values to store, with the problems of both the own and the shared files
 	 */
 	public ConfigFile values() {
-		ConfigFile values = merge(this.ownFiles);
-		values.problems().addAll(merge(this.sharedFiles).problems());
-		return values;
+		return this.own;
 	}
 
 	/**
@@ -86,9 +92,8 @@ public final class RepositoryFiles {
 	 * @return a message for each of these values
 	 */
 	public List<String> warnings() {
-		ConfigFile values = merge(this.ownFiles);
-		List<String> warnings = priorityWarnings(values);
-		warnings.addAll(values.warnings(this.application));
+		List<String> warnings = priorityWarnings(this.own);
+		warnings.addAll(this.own.warnings(this.application));
 		return warnings;
 	}
 
@@ -97,11 +102,11 @@ public final class RepositoryFiles {
 	 * contains it, whereas Roster gives it the priority of the profile's file.
 	 */
 	private List<String> priorityWarnings(ConfigFile values) {
-		ConfigFile ownProfileFiles = merge(this.ownFiles.stream().filter(Source::hasProfile).toList());
-		ConfigFile sharedProfileFiles = merge(this.sharedFiles.stream().filter(Source::hasProfile).toList());
+		ConfigFile ownProfileFiles = mergeProfileFiles(this.ownFiles);
+		ConfigFile sharedProfileFiles = mergeProfileFiles(this.sharedFiles);
 		List<String> warnings = new ArrayList<>();
-		merge(this.sharedFiles).profiles().forEach((profile, sharedValues) -> {
-			Predicate<String> isInOwnBase = setBy(values, ConfigFile.NO_PROFILE);
+		Predicate<String> isInOwnBase = setBy(values, ConfigFile.NO_PROFILE);
+		this.shared.profiles().forEach((profile, sharedValues) -> {
 			Predicate<String> isInOwnProfile = setBy(values, profile);
 			Predicate<String> isInOwnProfileFile = setBy(ownProfileFiles, profile);
 			sharedValues.forEach((key, value) -> {
@@ -132,10 +137,14 @@ public final class RepositoryFiles {
 			.formatted(key, this.application, profile, loser, winner, this.application, profile);
 	}
 
-	private static ConfigFile merge(List<Source> sources) {
+	private static ConfigFile mergeProfileFiles(List<Source> sources) {
+		return merge(sources.stream().filter(Source::hasProfile).toList(), new Expansion());
+	}
+
+	private static ConfigFile merge(List<Source> sources, Expansion expansion) {
 		Comparator<Source> priority = Comparator.comparing(Source::profile)
 			.thenComparingInt((source) -> EXTENSIONS.indexOf(source.extension()));
-		ConfigFile merged = ConfigFile.empty();
+		ConfigFile merged = new ConfigFile(expansion);
 		for (Source source : sources.stream().sorted(priority).toList()) {
 			merged.append(source.name(), source.text(), source.format(), source.profile());
 		}

@@ -1,6 +1,5 @@
 package io.roster.registry.config.file;
 
-import java.io.StringReader;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -9,8 +8,6 @@ import java.util.Map;
 import java.util.Set;
 
 import io.roster.http.problem.InvalidRequestException;
-import org.yaml.snakeyaml.LoaderOptions;
-import org.yaml.snakeyaml.Yaml;
 import org.yaml.snakeyaml.error.YAMLException;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -40,10 +37,8 @@ public final class YamlDuplicates {
 	 * @throws InvalidRequestException with both lines in its message
 	 */
 	public static void reject(String text) {
-		LoaderOptions options = new LoaderOptions();
-		options.setMaxAliasesForCollections(FileFormat.MAX_NODES);
 		try {
-			for (Node document : new Yaml(options).composeAll(new StringReader(text))) {
+			for (Node document : FileFormat.compose(text)) {
 				new YamlDuplicates().visit("", lineOf(document), document);
 			}
 		}

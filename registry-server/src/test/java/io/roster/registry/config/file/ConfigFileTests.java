@@ -1,12 +1,15 @@
 package io.roster.registry.config.file;
 
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 import io.roster.http.problem.InvalidRequestException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -133,6 +136,41 @@ class ConfigFileTests {
 			"  a=1~  b: 2~  c: |~  d:~  e=x\\~    f: y", "a=1~b: 2~  c=3", "a=1~  url:x~- = 1", "a=\\u12", "a=\\", "" })
 	void overridesAndOtherStylesOfPropertiesAreNoMistakes(String text) {
 		assertThat(PropertiesMistakes.find(text.replace("~", "\n"))).isEmpty();
+	}
+
+	static Stream<String> smallTextsThatMeanALot() {
+		String longName = "n".repeat(900);
+		return Stream.of("text: &text " + "x".repeat(60_000) + "\n" + lines(5000, "k%d: *text\n"),
+				"spring.config.activate.on-profile: " + lines(500, "p%d,") + "\n" + lines(1000, "k%d: 1\n"),
+				"a: " + ("{" + longName + ": ").repeat(20) + "[" + "1,".repeat(20_000) + "]" + "}".repeat(20),
+				"a: &a [" + (longName + ",").repeat(100) + "]\n? *a\n: [" + "1,".repeat(1000) + "]",
+				lines(100_000, "k%d=1\n"), longName + "[]=" + "1,".repeat(20_000), "a" + "[0]".repeat(20_000) + "=1");
+	}
+
+	@ParameterizedTest(name = "{index}")
+	@MethodSource("smallTextsThatMeanALot")
+	void aFileThatExpandsTooFarIsRejected(String text) {
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> ConfigFile.read(text, null))
+			.withMessageStartingWith("There are too many values");
+	}
+
+	@Test
+	void theFilesOfAnApplicationShareTheLimit() {
+		String text = "text: &text " + "x".repeat(60_000) + "\n" + lines(40, "k%d: *text\n");
+		assertThat(ConfigFile.read(text, null).valuesOf("")).hasSize(41);
+		assertThatExceptionOfType(InvalidRequestException.class)
+			.isThrownBy(() -> new RepositoryFiles("a", Map.of("a.yml", text, "a-dev.yml", text), new Expansion()))
+			.withMessageContaining("4 MB");
+	}
+
+	@Test
+	void manyDocumentsAreMerged() {
+		assertThat(ConfigFile.read(lines(10_000, "k%d=1\n#---\n") + "k7=2", null).valuesOf("")).hasSize(10_000)
+			.containsEntry("k7", "2");
+	}
+
+	private static String lines(int count, String format) {
+		return IntStream.range(0, count).mapToObj(format::formatted).collect(Collectors.joining());
 	}
 
 	@Test

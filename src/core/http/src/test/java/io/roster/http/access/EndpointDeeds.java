@@ -66,6 +66,7 @@ public final class EndpointDeeds {
 			entry("POST /api/v1/config/{application}", "configuration: write"),
 			entry("POST /api/v1/config/{application}/file/diff", "configuration: compare a file"),
 			entry("POST /api/v1/config/{application}/files/diff", "configuration: compare a file"),
+			entry("POST /api/v1/config-files/diff", "configuration: compare a file"),
 			entry("DELETE /api/v1/config/{application}/{key}", "configuration: delete"),
 			entry("GET /api/v1/ensemble", "ensemble and elections: look"),
 			entry("GET /api/v1/ensemble/elections", "ensemble and elections: look"),

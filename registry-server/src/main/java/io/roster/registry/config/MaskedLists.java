@@ -1,0 +1,71 @@
+package io.roster.registry.config;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.regex.Pattern;
+
+import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.SecretRule;
+
+/**
+ * Rejects a file that may have moved the elements of a list with several masks. Masks
+ * look the same, so each secret would stay at its old index, and land on another element.
+ */
+final class MaskedLists {
+
+	private static final Pattern INDEX = Pattern.compile("\\[\\d+]");
+
+	private MaskedLists() {
+	}
+
+	/**
+	 * Checks the lists of one profile.
+	 * @param stored the stored values
+	 * @param values the values of the file
+	 */
+	static void requireMasksInPlace(Map<String, PropertyNodes> stored, Map<String, String> values) {
+		Map<String, List<String>> keysByList = new TreeMap<>();
+		for (String key : stored.keySet()) {
+			String[] parts = INDEX.split(key, 2);
+			if (parts.length == 2) {
+				keysByList.computeIfAbsent(parts[0], (list) -> new ArrayList<>()).add(key);
+			}
+		}
+		keysByList.forEach((list, keys) -> {
+			if (mayMoveSecrets(keys, stored, values)) {
+				throw Problem.INVALID_REQUEST
+					.exception(("The list %s has masked passwords, and its elements may have moved. "
+							+ "Write the real passwords in place of the masks, or change one value at a time.")
+						.formatted(list))
+					.with("field", "text")
+					.with("cause", "MASKED_LIST")
+					.with("key", list);
+			}
+		});
+	}
+
+	/** Two elements cannot change places by a change of only one value. */
+	private static boolean mayMoveSecrets(List<String> keys, Map<String, PropertyNodes> stored,
+			Map<String, String> values) {
+		int secrets = 0;
+		int otherChanges = 0;
+		boolean keepsMask = false;
+		for (String key : keys) {
+			String before = Objects.requireNonNull(stored.get(key)).value();
+			String masked = SecretRule.mask(key, before);
+			if (!masked.equals(before)) {
+				secrets++;
+				keepsMask |= masked.equals(values.get(key));
+			}
+			else if (!before.equals(values.get(key))) {
+				otherChanges++;
+			}
+		}
+		boolean mayHaveMoved = otherChanges > 1 || !values.keySet().containsAll(keys);
+		return secrets > 1 && keepsMask && mayHaveMoved;
+	}
+
+}
