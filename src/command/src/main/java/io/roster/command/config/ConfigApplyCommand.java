@@ -1,11 +1,11 @@
 package io.roster.command.config;
 
-import java.net.HttpURLConnection;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 
 import com.grack.nanojson.JsonObject;
@@ -40,9 +40,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	 */
 	private static final int DRIFT = 2;
 
-	private static final List<Integer> BAD_FILE_STATUSES = List.of(HttpURLConnection.HTTP_BAD_REQUEST,
-			HttpURLConnection.HTTP_ENTITY_TOO_LARGE);
-
 	@Parameters(arity = "1..*", paramLabel = "FOLDER",
 			description = "A folder with .yml, .yaml or .properties files. Subfolders and hidden files are not read.")
 	private List<Path> folders = new ArrayList<>();
@@ -71,9 +68,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	@Mixin
 	private final WriteOptions options = new WriteOptions();
 
-	/** The body of each application's request for a comparison. */
-	private final Map<String, Map<String, ?>> requests = new HashMap<>();
-
 	/**
 	 * Prints the files, their differences from the stored values, and any warnings.
 	 * Unless {@code --check} or {@code --dry-run} is set, then writes the changes and
@@ -86,7 +80,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names);
 		printFiles(repository);
 		Api api = createApi();
-		List<ConfigDiff> diffs = compare(api, repository);
+		Comparisons comparisons = new Comparisons(api);
+		List<ConfigDiff> diffs = compare(comparisons, repository);
 		diffs.forEach((diff) -> diff.print(terminal(), null));
 		repository.warnings().forEach(terminal()::printError);
 		// No option confirms such a profile, so a pipeline would get the warning forever.
@@ -109,7 +104,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 			printJson(diffs);
 			return 0;
 		}
-		write(api, diffs);
+		write(api, diffs, comparisons);
 		return awaitUse(api, diffs);
 	}
 
@@ -120,54 +115,30 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		terminal().print("");
 	}
 
-	private List<ConfigDiff> compare(Api api, ConfigRepository repository) {
-		Map<String, String> shared = Map.of();
-		List<ConfigDiff> diffs = new ArrayList<>();
-		List<String> problems = new ArrayList<>();
+	private List<ConfigDiff> compare(Comparisons comparisons, ConfigRepository repository) {
+		Map<String, UnreadFiles> unread = new HashMap<>();
 		for (String application : repository.applications()) {
-			Map<String, String> files = readFiles(repository, application, problems);
-			if (files.isEmpty()) {
-				continue;
-			}
-			files.putAll(shared);
-			UnreadFiles unread = new UnreadFiles(repository, application);
-			this.requests.put(application, Map.of("files", files, "prune", this.prune && unread.allowPruning()));
-			Api.Response response = requestDiff(api, application);
-			if (BAD_FILE_STATUSES.contains(response.status())) {
-				response.errorMessage().lines().forEach((problem) -> problems.add(application + ": " + problem));
-				continue;
-			}
-			ConfigDiff diff = toDiff(application, response);
-			unread.protect(diff, this.prune).forEach(terminal()::printError);
-			diffs.add(diff);
-			// Rejected shared files are left out, or each application would repeat their
-			// problems.
-			if (application.equals(ConfigRepository.SHARED)) {
-				shared = files;
+			Map<String, String> files = readFiles(repository, application, comparisons);
+			if (!files.isEmpty()) {
+				UnreadFiles unreadFiles = new UnreadFiles(repository, application);
+				unread.put(application, unreadFiles);
+				comparisons.add(application, files, this.prune && unreadFiles.allowPruning());
 			}
 		}
-		if (!problems.isEmpty()) {
-			problems.forEach(terminal()::printError);
+		List<ConfigDiff> diffs = comparisons.request();
+		for (ConfigDiff diff : diffs) {
+			Objects.requireNonNull(unread.get(diff.application()))
+				.protect(diff, this.prune)
+				.forEach(terminal()::printError);
+		}
+		if (!comparisons.problems().isEmpty()) {
+			comparisons.problems().forEach(terminal()::printError);
 			throw new Failure(Failure.REFUSED, "the check of the files failed, and nothing was changed");
 		}
 		return diffs;
 	}
 
-	private Api.Response requestDiff(Api api, String application) {
-		return api.call("POST", Api.path("/config/%s/files/diff", application), this.requests.get(application),
-				Map.of());
-	}
-
-	private static ConfigDiff toDiff(String application, Api.Response response) {
-		try {
-			return new ConfigDiff(application, response.requireSuccess());
-		}
-		catch (Failure ex) {
-			throw new Failure(ex.exitCode(), "the check of %s failed. %s".formatted(application, ex.getMessage()));
-		}
-	}
-
-	private Map<String, String> readFiles(ConfigRepository repository, String application, List<String> problems) {
+	private Map<String, String> readFiles(ConfigRepository repository, String application, Comparisons comparisons) {
 		Map<String, String> texts = new HashMap<>();
 		for (ConfigRepository.Entry entry : repository.entries()) {
 			if (entry.application().equals(application)) {
@@ -175,7 +146,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 					texts.put(entry.name(), this.reader.read(entry.file().toString()));
 				}
 				catch (Failure ex) {
-					problems.add(application + ": " + ex.getMessage());
+					comparisons.addProblem(application, String.valueOf(ex.getMessage()));
 				}
 			}
 		}
@@ -218,9 +189,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		}
 	}
 
-	private void write(Api api, List<ConfigDiff> diffs) {
+	private void write(Api api, List<ConfigDiff> diffs, Comparisons comparisons) {
 		List<ConfigDiff> unmasked = diffs.stream()
-			.map((diff) -> diff.unmasked(() -> requestDiff(api.withSecrets(), diff.application()).requireSuccess()))
+			.map((diff) -> diff.unmasked(() -> comparisons.repeatWithSecrets(diff.application())))
 			.toList();
 		for (WriteOrder.Step step : new WriteOrder(unmasked).steps()) {
 			ConfigDiff diff = step.diff();

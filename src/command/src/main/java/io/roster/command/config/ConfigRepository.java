@@ -201,8 +201,12 @@ public final class ConfigRepository {
 	}
 
 	private List<Entry> filesOf(String application, List<Path> files) {
+		if (files.isEmpty()) {
+			return List.of();
+		}
 		List<String> applications = applications();
 		return files.stream()
+			.filter((file) -> nameOf(file).startsWith(application))
 			.map((file) -> toEntry(file, applications))
 			.filter((entry) -> entry.application().equals(application))
 			.toList();

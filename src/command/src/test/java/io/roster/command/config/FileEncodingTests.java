@@ -49,7 +49,8 @@ class FileEncodingTests {
 	void theOptionNamesTheEncodingOfAFileWithoutAMark(Charset charset, String city) throws Exception {
 		save("city: " + city, charset);
 		this.server.run("config", "apply", this.folder.toString(), "--encoding", charset.name());
-		assertThat(this.server.lastChange().json().getObject("files")).containsEntry("shop.yml", "city: " + city);
+		assertThat(this.server.lastChange().json().getObject("applications").getObject("shop").getObject("files"))
+			.containsEntry("shop.yml", "city: " + city);
 	}
 
 	@ParameterizedTest
