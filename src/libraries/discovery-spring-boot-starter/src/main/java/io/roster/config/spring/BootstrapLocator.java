@@ -1,5 +1,6 @@
 package io.roster.config.spring;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +37,8 @@ final class BootstrapLocator extends ZookeeperPropertySourceLocator {
 
 	private final ZookeeperPropertySources znodes;
 
-	private volatile List<String> paths = List.of();
+	/** The znodes for Spring Cloud's watcher. The imports have their mirrors. */
+	private volatile List<String> unimportedPaths = List.of();
 
 	private BootstrapLocator(CuratorFramework client, ZookeeperConfigProperties properties) {
 		super(client, properties);
@@ -46,16 +48,18 @@ final class BootstrapLocator extends ZookeeperPropertySourceLocator {
 
 	@Override
 	public List<String> getContexts() {
-		return this.paths;
+		return this.unimportedPaths;
 	}
 
 	@Override
 	public PropertySource<?> locate(Environment environment) {
-		this.paths = this.znodes.getAutomaticContexts(List.of(environment.getActiveProfiles()));
+		List<String> unimported = new ArrayList<>();
+		List<String> paths = this.znodes.getAutomaticContexts(List.of(environment.getActiveProfiles()));
 		CompositePropertySource located = new CompositePropertySource("zookeeper");
-		for (String path : this.paths) {
+		for (String path : paths) {
 			PropertySource<?> source = ImportedValues.find((ConfigurableEnvironment) environment, path);
 			if (source == null) {
+				unimported.add(path);
 				source = this.znodes.createPropertySource(path, true, this.client);
 			}
 			if (source != null) {
@@ -66,6 +70,7 @@ final class BootstrapLocator extends ZookeeperPropertySourceLocator {
 				}
 			}
 		}
+		this.unimportedPaths = List.copyOf(unimported);
 		return located;
 	}
 

@@ -1,7 +1,6 @@
 package io.roster.config.spring;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -42,7 +41,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
-import org.springframework.core.env.MapPropertySource;
 import org.springframework.core.env.MutablePropertySources;
 import org.springframework.security.crypto.encrypt.TextEncryptor;
 
@@ -66,11 +64,6 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 	 * The bean name that Spring Cloud ZooKeeper uses for the client.
 	 */
 	private static final String CLIENT_BEAN = "configDataCuratorFramework";
-
-	/**
-	 * The property from which Spring Cloud ZooKeeper reads the paths to watch.
-	 */
-	private static final String WATCHED_PATHS_PROPERTY = "spring.cloud.zookeeper.config.property-source-contexts";
 
 	private final ConfigurableBootstrapContext bootstrap;
 
@@ -149,7 +142,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 
 	/** The build has no ensemble, but other beans depend on the client. */
 	private void skipDuringAotProcessing(List<PendingImport> imports, MutablePropertySources sources) {
-		exposeToContext(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)), imports);
+		exposeToContext(CuratorFrameworkFactory.newClient("unused", new RetryOneTime(1)));
 		remove(imports, sources);
 	}
 
@@ -210,7 +203,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 			prepareBootstrapContext(environment.getPropertySources(), imports, config, client);
 			return;
 		}
-		exposeToContext(client, imports);
+		exposeToContext(client);
 		this.bootstrap.addCloseListener((event) -> {
 			ConfigUpdates updates = new ConfigUpdates(event.getApplicationContext(), config, mirrors, check, file);
 			this.bootstrap.register(ConfigUpdates.class, InstanceSupplier.of(updates));
@@ -276,15 +269,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
-	private void exposeToContext(CuratorFramework client, List<PendingImport> imports) {
-		List<String> paths = imports.stream().map(PendingImport::getName).toList();
-		this.bootstrap.addCloseListener((event) -> {
-			event.getApplicationContext()
-				.getEnvironment()
-				.getPropertySources()
-				.addFirst(new MapPropertySource("zookeeperConfigData", Map.of(WATCHED_PATHS_PROPERTY, paths)));
-			registerClientBean(event.getApplicationContext(), client);
-		});
+	private void exposeToContext(CuratorFramework client) {
+		this.bootstrap.addCloseListener((event) -> registerClientBean(event.getApplicationContext(), client));
 	}
 
 	/**

@@ -9,10 +9,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -28,6 +31,8 @@ import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Snapshot;
 import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.recipes.cache.ChildData;
+import org.apache.curator.framework.recipes.cache.TreeCacheEvent;
 import org.apache.curator.utils.ThreadUtils;
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.KeeperException;
@@ -45,13 +50,6 @@ import org.springframework.util.StringUtils;
  * {@code pay.limit} takes precedence.
  */
 public final class ConfigMirrors {
-
-	/**
-	 * The number of attempts after which a read accepts snapshots that are still
-	 * changing. Each concurrent write causes another attempt, and the writes may never
-	 * pause.
-	 */
-	private static final int MAX_READ_ATTEMPTS = 10;
 
 	private static final int READ_TIMEOUT_MILLIS = 60_000;
 
@@ -91,9 +89,10 @@ public final class ConfigMirrors {
 	/**
 	 * Subscribes a listener to all mirrors, and starts recording deletions. A deletion is
 	 * forgotten when the znode is created again. The listener runs on ZooKeeper's event
-	 * thread.
+	 * thread. It gets the last change of an event, if any, in the form of Spring Cloud's
+	 * watcher.
 	 */
-	void onChange(Runnable listener) {
+	void onChange(Consumer<Optional<TreeCacheEvent>> listener) {
 		this.mirrors.forEach((context, mirror) -> mirror.subscribe((event) -> {
 			for (NodeChange change : event.changes()) {
 				ValueAddress key = ValueAddress.of(context, relativePath(mirror.root(), change.node()));
@@ -104,8 +103,22 @@ public final class ConfigMirrors {
 					this.deletions.remove(key);
 				}
 			}
-			listener.run();
+			Optional<NodeChange> last = event.changes().stream().reduce((earlier, later) -> later);
+			listener.accept(last.map((change) -> toCacheEvent(context, mirror, change)));
 		}));
+	}
+
+	private static TreeCacheEvent toCacheEvent(String context, Mirror mirror, NodeChange change) {
+		TreeCacheEvent.Type type = TreeCacheEvent.Type.NODE_UPDATED;
+		if (change instanceof NodeChange.Created) {
+			type = TreeCacheEvent.Type.NODE_ADDED;
+		}
+		else if (change instanceof NodeChange.Deleted) {
+			type = TreeCacheEvent.Type.NODE_REMOVED;
+		}
+		Node node = change.node();
+		String path = ZKPaths.makePath(context, relativePath(mirror.root(), node));
+		return new TreeCacheEvent(type, new ChildData(path, node.stat(), node.data()));
 	}
 
 	/**
@@ -142,8 +155,7 @@ public final class ConfigMirrors {
 
 	/**
 	 * Reads the values from the mirrors. Blocks, and retries while changes are arriving,
-	 * to avoid a partial transaction in the result. After {@link #MAX_READ_ATTEMPTS}
-	 * attempts, accepts values that are still changing.
+	 * so that the result never has a part of a transaction.
 	 * @param before the result of the previous read. If ZooKeeper has lost its data, the
 	 * missing values are carried over from this result and marked as lost, until they are
 	 * written again
@@ -159,15 +171,20 @@ public final class ConfigMirrors {
 	private StoredValues readAfter(Function<Map<String, Snapshot>, StoredValues> before, int brokenTimeoutMillis,
 			BiConsumer<String, String> onDenied) {
 		try {
-			for (int attempts = 1; awaitMirrors(brokenTimeoutMillis); attempts++) {
-				Map<String, Snapshot> seen = snapshots();
-				// ZooKeeper delivers the responses to these requests after all events of
-				// the transactions in the snapshots.
-				Set<String> tree = readTreeMarkers();
-				for (Mirror mirror : this.mirrors.values()) {
-					mirror.caughtUp().get(READ_TIMEOUT_MILLIS, TimeUnit.MILLISECONDS);
+			long deadline = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(READ_TIMEOUT_MILLIS);
+			WholeSnapshots snapshots = new WholeSnapshots(this.mirrors, READ_TIMEOUT_MILLIS);
+			while (awaitMirrors(brokenTimeoutMillis)) {
+				if (System.nanoTime() - deadline > 0) {
+					throw new TimeoutException("the values have changed without a pause for a minute");
 				}
-				if (areLoadedOrDenied() && (seen.equals(snapshots()) || attempts >= MAX_READ_ATTEMPTS)) {
+				ZooKeeper handle = this.coordination.currentHandle();
+				Map<String, Snapshot> seen = (handle != null) ? snapshots.attempt(handle) : null;
+				if (seen == null || !areLoadedOrDenied()) {
+					continue;
+				}
+				Set<String> tree = readTreeMarkers();
+				// The markers of another session may belong to another data tree.
+				if (handle == this.coordination.currentHandle() && areLoadedOrDenied()) {
 					Map<ValueAddress, StoredValue> found = extractValues(seen, onDenied);
 					long revision = seen.values().stream().mapToLong(Snapshot::revision).reduce(0, Math::max);
 					return before.apply(seen).next(found, tree, revision);
@@ -212,12 +229,6 @@ public final class ConfigMirrors {
 		return mirror.refusal() != null && this.coordination.missingChroot() == null;
 	}
 
-	private Map<String, Snapshot> snapshots() {
-		Map<String, Snapshot> snapshots = new HashMap<>();
-		this.mirrors.forEach((context, mirror) -> snapshots.put(context, mirror.snapshot()));
-		return snapshots;
-	}
-
 	/**
 	 * The markers identify ZooKeeper's data tree: none survives a loss of all data.
 	 * Roster's own znode also survives the deletion of all configuration. Blocks for one
@@ -225,7 +236,6 @@ public final class ConfigMirrors {
 	 */
 	private Set<String> readTreeMarkers() throws KeeperException {
 		CuratorFramework client = this.coordination.client();
-		BoundedReads reads = new BoundedReads(client, Duration.ofMillis(READ_TIMEOUT_MILLIS));
 		Set<String> markers = new HashSet<>();
 		Set<String> paths = new HashSet<>(this.mirrors.keySet());
 		for (String context : this.mirrors.keySet()) {
@@ -233,19 +243,22 @@ public final class ConfigMirrors {
 		}
 		paths.add(topLevelPath(ConfigZnodes.HISTORY));
 		for (String path : paths) {
-			try {
-				Stat stat = reads.stat(path);
-				// Skip the root znode, which is identical in every ensemble.
-				if (stat.getCzxid() != 0) {
-					markers.add(stat.getCzxid() + " at " + stat.getCtime());
-				}
-			}
-			catch (KeeperException.NoNodeException | KeeperException.NoAuthException ex) {
-				// The remaining markers identify the tree.
-			}
+			readMarker(path).ifPresent(markers::add);
 		}
 		markers.add(StoredValues.SESSION_MARKER + client.getZookeeperClient().getInstanceIndex());
 		return markers;
+	}
+
+	private Optional<String> readMarker(String path) throws KeeperException {
+		try {
+			Stat stat = new BoundedReads(this.coordination.client(), Duration.ofMillis(READ_TIMEOUT_MILLIS)).stat(path);
+			// Skip the root znode, which is identical in every ensemble.
+			return (stat.getCzxid() != 0) ? Optional.of(stat.getCzxid() + " at " + stat.getCtime()) : Optional.empty();
+		}
+		catch (KeeperException.NoNodeException | KeeperException.NoAuthException ex) {
+			// The remaining markers identify the tree.
+			return Optional.empty();
+		}
 	}
 
 	private static String topLevelPath(String path) {
@@ -284,7 +297,7 @@ public final class ConfigMirrors {
 		return found;
 	}
 
-	private static Stream<Node> descendants(Snapshot snapshot, String path) {
+	static Stream<Node> descendants(Snapshot snapshot, String path) {
 		return snapshot.children(path)
 			.stream()
 			.flatMap((child) -> Stream.concat(Stream.of(child), descendants(snapshot, child.path())));

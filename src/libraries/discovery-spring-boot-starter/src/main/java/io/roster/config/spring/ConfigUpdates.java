@@ -85,11 +85,14 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			new ArrayBlockingQueue<>(1), new DaemonThreads("roster-config-refresh"),
 			new ThreadPoolExecutor.DiscardPolicy());
 
+	/** The latest change that has not been published as a {@link RefreshEvent} yet. */
+	private final AtomicReference<@Nullable TreeCacheEvent> pendingChange = new AtomicReference<>();
+
 	/**
-	 * The latest event of the {@link ConfigWatcher} that has not been published to the
-	 * application yet.
+	 * The source of the {@link RefreshEvent}s. The watcher is not given the imports,
+	 * because it would read each znode again, with two requests.
 	 */
-	private final AtomicReference<@Nullable Object> pendingWatcherEvent = new AtomicReference<>();
+	private volatile @Nullable ConfigWatcher watcher;
 
 	/**
 	 * Whether changes are applied automatically, which requires a {@link ConfigWatcher}
@@ -139,7 +142,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		if (this.saver != null) {
 			beans.registerDisposableBean("rosterConfigSnapshot", this.saver::close);
 		}
-		mirrors.onChange(this::schedule);
+		mirrors.onChange((change) -> {
+			change.ifPresent(this.pendingChange::set);
+			schedule();
+		});
 	}
 
 	/**
@@ -170,17 +176,17 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	/**
-	 * Redirects the events of Spring Cloud's {@link ConfigWatcher}, so that each
-	 * schedules an update, and replaces Spring Cloud's refresh and logging listeners (but
-	 * not their subclasses) with ones that ignore the watcher's events and the change
-	 * events of {@link #refresh}, respectively. Spring Cloud would otherwise refresh the
-	 * whole application for each znode. The application's own listeners still receive the
-	 * watcher's latest event, after the update.
+	 * Redirects the events of Spring Cloud's {@link ConfigWatcher}, and replaces Spring
+	 * Cloud's refresh and logging listeners (but not their subclasses) with ones that
+	 * ignore the events of {@link #refresh}. Spring Cloud would otherwise refresh the
+	 * whole application for each change. The application's own listeners still receive
+	 * these events.
 	 */
 	@Override
 	public Object postProcessAfterInitialization(Object bean, String name) {
-		if (bean instanceof ConfigWatcher watcher) {
-			watcher.setApplicationEventPublisher(this::onWatcherEvent);
+		if (bean instanceof ConfigWatcher found) {
+			this.watcher = found;
+			found.setApplicationEventPublisher(this::onWatcherEvent);
 		}
 		else if (bean instanceof RefreshProperties properties && hasBootstrapContext()) {
 			retainImports(properties);
@@ -209,10 +215,6 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		if (event instanceof RefreshEvent refresh && refresh.getEvent() instanceof TreeCacheEvent change
 				&& !isImported(change.getData().getPath())) {
 			this.context.publishEvent(new RefreshEvent(this, change, refresh.getEventDesc()));
-		}
-		else {
-			this.pendingWatcherEvent.set(event);
-			schedule();
 		}
 	}
 
@@ -301,7 +303,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 	}
 
 	private void refresh() {
-		Object event = this.pendingWatcherEvent.getAndSet(null);
+		TreeCacheEvent latest = this.pendingChange.getAndSet(null);
 		List<PropertyChange> changes = update();
 		Set<String> keys = changes.stream()
 			.map((change) -> change.key().property())
@@ -319,8 +321,9 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 				log.info("The application has taken the changes of {}", keys);
 			}
 		}
-		if (event != null) {
-			runSafely(() -> this.context.publishEvent(event));
+		ConfigWatcher source = this.watcher;
+		if (latest != null && source != null) {
+			runSafely(() -> this.context.publishEvent(new RefreshEvent(source, latest, source.getEventDesc(latest))));
 		}
 		publishReport();
 	}

@@ -58,6 +58,7 @@ class ConfigManyValuesTests {
 				AtomicInteger before = new AtomicInteger();
 				await().during(Duration.ofSeconds(2)).until(() -> before.getAndSet(refreshes.get()) == refreshes.get());
 				assertThat(refreshes).hasValueLessThan(10);
+				assertThat(countRequests(context)).as("the values are read in batches").isLessThan(VALUES / 2);
 				AtomicLong reads = countReads(context);
 				for (int i = 0; i < BEANS; i++) {
 					assertThat(context.getBean(Visit.class).value).isEqualTo(7);
@@ -65,6 +66,12 @@ class ConfigManyValuesTests {
 				assertThat(reads.get()).as("not all values for each bean").isLessThan(BEANS * VALUES / 10);
 			}
 		}
+	}
+
+	/** ZooKeeper's client publishes this count only in its description. */
+	private static int countRequests(ConfigurableApplicationContext context) throws Exception {
+		String description = context.getBean(CuratorFramework.class).getZookeeperClient().getZooKeeper().toString();
+		return Integer.parseInt(description.replaceAll(".* sent:(\\d+) .*", "$1"));
 	}
 
 	private static AtomicLong countReads(ConfigurableApplicationContext context) {
