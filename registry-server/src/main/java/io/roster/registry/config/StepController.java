@@ -136,7 +136,8 @@ class StepController {
 	}
 
 	/** Returns the size that counts towards the limit of the request. */
-	private long addComparison(RepositoryDiffView view, String application, FilesBody body, ConfigSnapshot config, Author author) {
+	private long addComparison(RepositoryDiffView view, String application, FilesBody body, ConfigSnapshot config,
+			Author author) {
 		Expansion expansion = new Expansion();
 		String problem;
 		try {
