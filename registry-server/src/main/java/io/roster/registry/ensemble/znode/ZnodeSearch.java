@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -12,10 +13,11 @@ import java.util.function.Predicate;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.thread.Tasks;
+import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.SubtreeWalk;
-import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
 import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.KeeperException;
 
 import org.springframework.stereotype.Component;
 
@@ -40,6 +42,9 @@ class ZnodeSearch {
 	 */
 	private static final int MAX_CONCURRENT_SEARCHES = 2;
 
+	/** Enough for about 400,000 names in one batch. */
+	private static final int MAX_RESPONSE_BYTES = 16 << 20;
+
 	private final Semaphore searches = new Semaphore(MAX_CONCURRENT_SEARCHES, true);
 
 	private final Coordination coordination;
@@ -63,10 +68,28 @@ class ZnodeSearch {
 			if (!acquired) {
 				return CompletableFuture.completedFuture(new FoundZnodes(List.of(), 0, false));
 			}
-			return new Search(text.toLowerCase(Locale.ROOT), limit, visible)
-				.run(Znodes.of(this.coordination), root, this.threads::execute)
+			return CompletableFuture.supplyAsync(this::openSession, this.threads::execute)
+				.thenCompose((session) -> new Search(text.toLowerCase(Locale.ROOT), limit, visible)
+					.run(session, root, this.threads::execute)
+					.whenCompleteAsync((found, failure) -> session.close(), this.threads::execute))
 				.whenComplete((found, failure) -> this.searches.release());
 		}));
+	}
+
+	private SeparateSession openSession() {
+		try {
+			if (this.coordination.sessionId().isEmpty()) {
+				throw new KeeperException.ConnectionLossException();
+			}
+			return SeparateSession.open(this.coordination, this.coordination.access().clients(), MAX_RESPONSE_BYTES);
+		}
+		catch (KeeperException ex) {
+			throw new CompletionException(ex);
+		}
+		catch (InterruptedException ex) {
+			Thread.currentThread().interrupt();
+			throw new CompletionException(ex);
+		}
 	}
 
 	private boolean acquirePermit() {
@@ -104,8 +127,8 @@ class ZnodeSearch {
 		 * completes with the matching paths. The result is marked as incomplete if the
 		 * traversal stopped early or matches were dropped.
 		 */
-		CompletableFuture<FoundZnodes> run(Znodes znodes, String root, Executor executor) {
-			return SubtreeWalk.walkBelow(znodes, root, executor, this::visit, this::isLimitReached)
+		CompletableFuture<FoundZnodes> run(SeparateSession session, String root, Executor executor) {
+			return SubtreeWalk.walkInBatches(session, root, executor, this::visit, this::isLimitReached)
 				.thenApply((complete) -> new FoundZnodes(this.found.stream().limit(this.limit).toList(), this.searched,
 						complete && this.found.size() <= this.limit));
 		}

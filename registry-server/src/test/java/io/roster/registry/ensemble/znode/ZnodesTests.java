@@ -207,6 +207,21 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
+	void aSearchContinuesAfterABatchOfLongPaths() throws Exception {
+		String parent = this.top + "/" + "x".repeat(5_000);
+		created(create(parent, "", "PERSISTENT"));
+		for (char name = 'a'; name <= 'l'; name++) {
+			created(create(parent + "/" + name, "", "PERSISTENT"));
+		}
+		created(create(parent + "/a/needle", "", "PERSISTENT"));
+		created(create(parent + "/l/needle", "", "PERSISTENT"));
+		JsonNode found = this.api.json(API + "/search?text=needle&path=" + encoded(this.top));
+		assertThat(found.get("paths")).extracting(JsonNode::asString)
+			.containsExactly(parent + "/a/needle", parent + "/l/needle");
+		assertThat(found.get("complete").asBoolean()).isTrue();
+	}
+
+	@Test
 	void aStreamReportsChangesBelowAPath() throws Exception {
 		try (EventReader near = this.api.stream(API + "/stream?path=" + encoded(this.top));
 				EventReader all = this.api.stream(API + "/stream?recursive=true&path=" + encoded(this.top))) {

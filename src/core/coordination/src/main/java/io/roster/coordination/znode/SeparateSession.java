@@ -35,7 +35,7 @@ public final class SeparateSession implements AutoCloseable {
 
 	private final ZooKeeper handle;
 
-	private final Znodes znodes;
+	private final SessionZnodes znodes;
 
 	private SeparateSession(CuratorFramework client, ZooKeeper handle, ZnodeAccess access) {
 		this.client = client;
@@ -145,6 +145,10 @@ public final class SeparateSession implements AutoCloseable {
 	 */
 	public Znodes znodes() {
 		return this.znodes;
+	}
+
+	CompletableFuture<List<Reply>> listAll(List<String> paths) {
+		return this.znodes.listAll(paths);
 	}
 
 	/**

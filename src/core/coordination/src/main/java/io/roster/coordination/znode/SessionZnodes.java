@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -78,16 +79,16 @@ final class SessionZnodes implements Znodes {
 
 	@Override
 	public CompletableFuture<Reply> list(String path) {
-		String parent = path.equals("/") ? path : path + "/";
 		return execute((zk, reply) -> {
-			ChildrenCallback callback = (rc, at, context, names) -> {
-				Supplier<List<Node>> children = () -> names.stream()
-					.map((name) -> node(parent + name, null, null))
-					.toList();
-				reply.accept(toReply(rc, path, children));
-			};
+			ChildrenCallback callback = (rc, at, context, names) -> reply
+				.accept(toReply(rc, path, () -> children(path, names)));
 			zk.getChildren(path, false, callback, null);
 		});
+	}
+
+	private static List<Node> children(String path, List<String> names) {
+		String parent = path.equals("/") ? path : path + "/";
+		return names.stream().map((name) -> node(parent + name, null, null)).toList();
 	}
 
 	@Override
@@ -116,8 +117,17 @@ final class SessionZnodes implements Znodes {
 
 	@Override
 	public CompletableFuture<List<Reply>> readAll(List<String> paths) {
+		return readInOneRequest(paths, Op::getData);
+	}
+
+	/** Lists the children of several znodes, whose names must fit into one response. */
+	CompletableFuture<List<Reply>> listAll(List<String> paths) {
+		return readInOneRequest(paths, Op::getChildren);
+	}
+
+	private CompletableFuture<List<Reply>> readInOneRequest(List<String> paths, Function<String, Op> read) {
 		Request<List<Reply>> request = (zk, replies) -> {
-			List<Op> reads = paths.stream().map(Op::getData).toList();
+			List<Op> reads = paths.stream().map(read).toList();
 			zk.multi(reads, (rc, at, context, results) -> replies.accept(toReplies(paths, rc, results)), null);
 		};
 		return execute(request, (failure) -> Collections.nCopies(paths.size(), Reply.failed(failure)));
@@ -142,6 +152,9 @@ final class SessionZnodes implements Znodes {
 	private static Reply toReadReply(String path, OpResult result) {
 		if (result instanceof OpResult.GetDataResult read) {
 			return Reply.done(List.of(node(path, read.getStat(), read.getData())));
+		}
+		if (result instanceof OpResult.GetChildrenResult list) {
+			return Reply.done(children(path, list.getChildren()));
 		}
 		OpResult.ErrorResult error = (OpResult.ErrorResult) result;
 		return Reply.failed(KeeperException.create(Code.get(error.getErr()), path));

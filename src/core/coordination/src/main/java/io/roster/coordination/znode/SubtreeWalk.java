@@ -7,6 +7,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 import io.roster.coordination.Node;
@@ -19,7 +20,10 @@ public final class SubtreeWalk {
 
 	private static final int BATCH_SIZE = 200;
 
-	private final Znodes znodes;
+	/** Keeps a request with long paths below the server's {@code jute.maxbuffer}. */
+	private static final int BATCH_CHARS = 50_000;
+
+	private final Function<List<String>, CompletableFuture<List<Reply>>> listAll;
 
 	private final Executor executor;
 
@@ -29,15 +33,16 @@ public final class SubtreeWalk {
 
 	private final Queue<String> pathsToList = new ArrayDeque<>();
 
-	private SubtreeWalk(Znodes znodes, Executor executor, Predicate<String> visitor, BooleanSupplier shouldStop) {
-		this.znodes = znodes;
+	private SubtreeWalk(Function<List<String>, CompletableFuture<List<Reply>>> listAll, Executor executor,
+			Predicate<String> visitor, BooleanSupplier shouldStop) {
+		this.listAll = listAll;
 		this.executor = executor;
 		this.visitor = visitor;
 		this.shouldStop = shouldStop;
 	}
 
 	/**
-	 * Visits the paths below a znode, breadth-first.
+	 * Visits the paths below a znode, breadth-first, with one request for each znode.
 	 * @param znodes the znode operations to use
 	 * @param top the path of the starting znode, which must exist
 	 * @param executor the executor for the visitor, because processing many names takes
@@ -50,11 +55,36 @@ public final class SubtreeWalk {
 	 */
 	public static CompletableFuture<Boolean> walkBelow(Znodes znodes, String top, Executor executor,
 			Predicate<String> visitor, BooleanSupplier shouldStop) {
-		SubtreeWalk walk = new SubtreeWalk(znodes, executor, visitor, shouldStop);
+		return new SubtreeWalk((paths) -> listEach(znodes, paths), executor, visitor, shouldStop).start(znodes, top);
+	}
+
+	/**
+	 * Visits the paths like {@link #walkBelow}, but with one request for up to 200
+	 * znodes. The size of a response is not known before, so this needs a separate
+	 * session.
+	 * @param session the session, whose limit must allow the children of 200 znodes
+	 * @param top the path of the starting znode, which must exist
+	 * @param executor the executor for the visitor
+	 * @param visitor the callback that returns whether to descend into a path
+	 * @param shouldStop the condition for stopping early, checked before each batch
+	 * @return a future for whether the traversal was complete
+	 */
+	public static CompletableFuture<Boolean> walkInBatches(SeparateSession session, String top, Executor executor,
+			Predicate<String> visitor, BooleanSupplier shouldStop) {
+		return new SubtreeWalk(session::listAll, executor, visitor, shouldStop).start(session.znodes(), top);
+	}
+
+	private static CompletableFuture<List<Reply>> listEach(Znodes znodes, List<String> paths) {
+		List<CompletableFuture<Reply>> replies = paths.stream().map(znodes::list).toList();
+		return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new))
+			.thenApply((done) -> replies.stream().map(CompletableFuture::join).toList());
+	}
+
+	private CompletableFuture<Boolean> start(Znodes znodes, String top) {
 		return znodes.list(top).thenComposeAsync((reply) -> {
-			walk.visit(reply.requireSuccess().nodes());
-			return walk.walkRemaining();
-		}, executor);
+			visit(reply.requireSuccess().nodes());
+			return walkRemaining();
+		}, this.executor);
 	}
 
 	/** Completes with {@code false} if the walk was stopped early. */
@@ -62,14 +92,8 @@ public final class SubtreeWalk {
 		if (this.pathsToList.isEmpty() || this.shouldStop.getAsBoolean()) {
 			return CompletableFuture.completedFuture(this.pathsToList.isEmpty());
 		}
-		int batchSize = Math.min(BATCH_SIZE, this.pathsToList.size());
-		List<CompletableFuture<Reply>> replies = new ArrayList<>();
-		for (int i = 0; i < batchSize; i++) {
-			replies.add(this.znodes.list(this.pathsToList.remove()));
-		}
-		return CompletableFuture.allOf(replies.toArray(CompletableFuture<?>[]::new)).thenComposeAsync((done) -> {
-			for (CompletableFuture<Reply> reply : replies) {
-				Reply listed = reply.join();
+		return this.listAll.apply(takeBatch()).thenComposeAsync((replies) -> {
+			for (Reply listed : replies) {
 				if (listed.outcome() == RequestOutcome.LOST) {
 					// Throws the failure. Other errors only skip the znode's children.
 					listed.requireSuccess();
@@ -78,6 +102,17 @@ public final class SubtreeWalk {
 			}
 			return walkRemaining();
 		}, this.executor);
+	}
+
+	private List<String> takeBatch() {
+		List<String> batch = new ArrayList<>();
+		int chars = 0;
+		while (batch.size() < BATCH_SIZE && chars < BATCH_CHARS && !this.pathsToList.isEmpty()) {
+			String path = this.pathsToList.remove();
+			batch.add(path);
+			chars += path.length();
+		}
+		return batch;
 	}
 
 	private void visit(List<Node> nodes) {
