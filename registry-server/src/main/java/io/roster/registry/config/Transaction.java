@@ -1,9 +1,5 @@
 package io.roster.registry.config;
 
-import java.io.DataOutputStream;
-import java.io.IOException;
-import java.io.OutputStream;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,14 +11,13 @@ import io.roster.coordination.znode.CommitWindow;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.problem.InvalidRequestException;
+import io.roster.registry.shared.RequestSize;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.Reversal;
 import io.roster.registry.shared.problem.Problem;
-import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.CreateMode;
-import org.apache.zookeeper.MultiOperationRecord;
 import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
@@ -32,17 +27,6 @@ import org.jspecify.annotations.Nullable;
  * the previous value, the transaction also creates a history record for that value.
  */
 final class Transaction {
-
-	/**
-	 * ZooKeeper's default for {@code jute.maxbuffer} in bytes, less the overhead of a
-	 * request.
-	 */
-	private static final int MAX_REQUEST_BYTES = 0xfffff - 1024;
-
-	/**
-	 * The number of bytes that a chroot is assumed to add to each path.
-	 */
-	private static final int CHROOT_BYTES = 64;
 
 	private final ConfigSnapshot config;
 
@@ -170,7 +154,7 @@ final class Transaction {
 	CompletableFuture<Reply> commit() {
 		List<Op> operations = operations();
 		CompletableFuture<Reply> reply = this.znodes.commit(operations, this.parents);
-		CommitWindow.makeRoom(this.znodes, ConfigTree.HISTORY_ROOT, estimateSize(operations));
+		CommitWindow.makeRoom(this.znodes, ConfigTree.HISTORY_ROOT, RequestSize.of(operations));
 		return reply;
 	}
 
@@ -182,23 +166,13 @@ final class Transaction {
 		List<Op> operations = new ArrayList<>(this.guards);
 		operations.addAll(this.values.operations());
 		operations.addAll(this.records);
-		int size = estimateSize(operations);
-		if (size > MAX_REQUEST_BYTES) {
+		int size = RequestSize.of(operations);
+		if (size > RequestSize.MAX_BYTES) {
 			throw Problem.TOO_LARGE_FOR_ZOOKEEPER.exception(
 					"With their history, the changes have %d KB, and one transaction takes %d KB. Make several smaller steps."
-						.formatted(size / 1024, MAX_REQUEST_BYTES / 1024));
+						.formatted(size / 1024, RequestSize.MAX_BYTES / 1024));
 		}
 		return operations;
-	}
-
-	private static int estimateSize(List<Op> operations) {
-		try (DataOutputStream counter = new DataOutputStream(OutputStream.nullOutputStream())) {
-			new MultiOperationRecord(operations).serialize(new BinaryOutputArchive(counter), "request");
-			return counter.size() + CHROOT_BYTES * operations.size();
-		}
-		catch (IOException ex) {
-			throw new UncheckedIOException(ex);
-		}
 	}
 
 }

@@ -17,6 +17,7 @@ import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SubtreeWalk;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.stream.WriterThreads;
+import io.roster.registry.shared.RequestSize;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
@@ -41,12 +42,6 @@ import org.springframework.stereotype.Component;
 class ZnodeRequests {
 
 	private static final int MAX_DELETE_ATTEMPTS = 5;
-
-	/**
-	 * The maximum payload of a request in bytes: ZooKeeper's default for
-	 * {@code jute.maxbuffer} minus the overhead of the request.
-	 */
-	private static final int MAX_REQUEST_BYTES = 0xfffff - 1024;
 
 	/**
 	 * The size of one operation in a transaction in bytes, excluding its path.
@@ -132,8 +127,8 @@ class ZnodeRequests {
 		return SubtreeWalk.walkBelow(znodes, path, this.threads::execute, (descendant) -> {
 			size.addAndGet(descendant.length() + OPERATION_BYTES);
 			return tree.add(descendant);
-		}, () -> size.get() > MAX_REQUEST_BYTES).thenCompose((complete) -> {
-			if (size.get() > MAX_REQUEST_BYTES) {
+		}, () -> size.get() > RequestSize.MAX_BYTES).thenCompose((complete) -> {
+			if (size.get() > RequestSize.MAX_BYTES) {
 				throw Problem.TOO_LARGE_FOR_ZOOKEEPER
 					.exception("The znodes below '%s' do not fit into one transaction; delete parts of them first."
 						.formatted(path));
@@ -159,7 +154,7 @@ class ZnodeRequests {
 	private static void checkRequestSize(String path, byte[] data, Author author) {
 		// The change log record repeats the path and adds the author.
 		String texts = path + path + author.by() + author.reason();
-		int room = MAX_REQUEST_BYTES - texts.getBytes(StandardCharsets.UTF_8).length;
+		int room = RequestSize.MAX_BYTES - texts.getBytes(StandardCharsets.UTF_8).length;
 		if (data.length > room) {
 			throw Problem.TOO_LARGE_FOR_ZOOKEEPER
 				.exception("The data has %d bytes, and a znode has room for %d.".formatted(data.length, room));
