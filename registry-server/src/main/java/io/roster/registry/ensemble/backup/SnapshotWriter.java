@@ -3,8 +3,11 @@ package io.roster.registry.ensemble.backup;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.Channels;
+import java.nio.channels.SeekableByteChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +41,8 @@ final class SnapshotWriter implements AutoCloseable {
 
 	private final Path file;
 
+	private final SeekableByteChannel channel;
+
 	private final OutputStream stream;
 
 	private final OutputArchive znodes;
@@ -48,7 +53,8 @@ final class SnapshotWriter implements AutoCloseable {
 
 	SnapshotWriter() throws IOException {
 		this.file = Files.createTempFile("roster-backup-", ".znodes");
-		this.stream = new BufferedOutputStream(Files.newOutputStream(this.file));
+		this.channel = Files.newByteChannel(this.file, StandardOpenOption.WRITE);
+		this.stream = new BufferedOutputStream(Channels.newOutputStream(this.channel));
 		this.znodes = BinaryOutputArchive.getArchive(this.stream);
 	}
 
@@ -69,6 +75,20 @@ final class SnapshotWriter implements AutoCloseable {
 			return OPEN_ACL_NUMBER;
 		}
 		return this.acls.computeIfAbsent(acl, (added) -> this.acls.size() + 1L);
+	}
+
+	Mark mark() throws IOException {
+		this.stream.flush();
+		return new Mark(this.channel.position(), this.count);
+	}
+
+	/**
+	 * Removes the znodes that were added after the mark.
+	 */
+	void rewind(Mark mark) throws IOException {
+		this.stream.flush();
+		this.channel.truncate(mark.position());
+		this.count = mark.count();
 	}
 
 	/**
@@ -112,6 +132,10 @@ final class SnapshotWriter implements AutoCloseable {
 		try (this.stream) {
 			Files.delete(this.file);
 		}
+	}
+
+	/** A place between two znodes. */
+	record Mark(long position, int count) {
 	}
 
 }

@@ -75,7 +75,10 @@ record StoredZnode(String path, byte @Nullable [] data, List<ACL> acl, StatPersi
 	 * containers and znodes with a TTL.
 	 */
 	boolean isPersistent() {
-		long owner = this.stat.getEphemeralOwner();
+		return isPersistent(this.stat.getEphemeralOwner());
+	}
+
+	static boolean isPersistent(long owner) {
 		return owner == 0 || owner == CONTAINER || owner >>> 40 == WITH_TTL;
 	}
 

@@ -15,6 +15,7 @@ import io.roster.registry.instances.model.RegistrationKey;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the instances with health checks from a backup, so that they can be restored.
@@ -58,13 +59,33 @@ public final class CheckedInstances {
 				this.records.put(path, data);
 			}
 		}
-		else if (path.startsWith(this.root + "/")) {
-			String id = InstanceFormat.registrationId(data).orElse(null);
-			if (id != null && RegistrationKey.isOverHttp(id)) {
-				Node instance = new Node(path, czxid, null, data);
-				this.instances.merge(RegistrationRecord.path(id), instance, CheckedInstances::newerOf);
+		else {
+			String recordPath = recordOf(this.root, path, data);
+			if (recordPath != null) {
+				this.instances.merge(recordPath, new Node(path, czxid, null, data), CheckedInstances::newerOf);
 			}
 		}
+	}
+
+	/**
+	 * Returns the path of the record of the registration that a znode is part of.
+	 * @param root the root of the instances
+	 * @param path the path of the znode
+	 * @param data the data of the znode
+	 * @return the path, or {@code null} if the znode is neither a record nor an instance
+	 * that was registered over HTTP
+	 */
+	public static @Nullable String recordOf(String root, String path, byte @Nullable [] data) {
+		if (RegistrationRecord.isPath(path)) {
+			return path;
+		}
+		if (data == null || !path.startsWith(root + "/")) {
+			return null;
+		}
+		return InstanceFormat.registrationId(data)
+			.filter(RegistrationKey::isOverHttp)
+			.map(RegistrationRecord::path)
+			.orElse(null);
 	}
 
 	private static Node newerOf(Node first, Node second) {

@@ -210,9 +210,6 @@ class BackupTests extends AbstractServerTests {
 		String instances = "/api/v1/services/postgres/instances";
 		String body = "{\"address\":\"127.0.0.1\",\"port\":" + port() + ",\"check\":{\"tcp\":true}}";
 		String id = ApiClient.json(this.api.send("POST", instances, body)).get("id").asString();
-		// The first result changes the instance and its record, which a backup reads at
-		// different times.
-		awaitUp("postgres", id);
 		byte[] backup = backUp();
 		assertThat(this.api.send("DELETE", instances + "/" + id).statusCode()).isEqualTo(204);
 

@@ -15,6 +15,7 @@ import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryNTimes;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
+import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.client.ZKClientConfig;
 import org.apache.zookeeper.common.ZKConfig;
@@ -148,7 +149,7 @@ public final class SeparateSession implements AutoCloseable {
 	}
 
 	CompletableFuture<List<Reply>> listAll(List<String> paths) {
-		return this.znodes.listAll(paths);
+		return readTogether(paths.stream().map(Op::getChildren).toList());
 	}
 
 	/**
@@ -168,6 +169,16 @@ public final class SeparateSession implements AutoCloseable {
 			}
 		}, null);
 		return reply;
+	}
+
+	/**
+	 * Reads data and lists of children in one request, and so at one moment. Does not
+	 * block. The results must fit into one response.
+	 * @param reads operations from {@link Op#getData} and {@link Op#getChildren}
+	 * @return one reply per operation, as of {@link Znodes#read} or {@link Znodes#list}
+	 */
+	public CompletableFuture<List<Reply>> readTogether(List<Op> reads) {
+		return this.znodes.readTogether(reads);
 	}
 
 	/**

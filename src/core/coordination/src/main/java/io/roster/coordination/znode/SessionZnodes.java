@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
@@ -73,7 +72,7 @@ final class SessionZnodes implements Znodes {
 					if (found != null) {
 						acl.accept(found);
 					}
-					reply.accept(toReply(rc, path, List::of));
+					reply.accept(toReply(rc, path, () -> List.of(node(path, stat, null))));
 				}, null));
 	}
 
@@ -86,9 +85,9 @@ final class SessionZnodes implements Znodes {
 		});
 	}
 
-	private static List<Node> children(String path, List<String> names) {
-		String parent = path.equals("/") ? path : path + "/";
-		return names.stream().map((name) -> node(parent + name, null, null)).toList();
+	private static List<Node> children(String parent, List<String> names) {
+		String prefix = parent.equals("/") ? parent : parent + "/";
+		return names.stream().map((name) -> node(prefix + name, null, null)).toList();
 	}
 
 	@Override
@@ -117,17 +116,12 @@ final class SessionZnodes implements Znodes {
 
 	@Override
 	public CompletableFuture<List<Reply>> readAll(List<String> paths) {
-		return readInOneRequest(paths, Op::getData);
+		return readTogether(paths.stream().map(Op::getData).toList());
 	}
 
-	/** Lists the children of several znodes, whose names must fit into one response. */
-	CompletableFuture<List<Reply>> listAll(List<String> paths) {
-		return readInOneRequest(paths, Op::getChildren);
-	}
-
-	private CompletableFuture<List<Reply>> readInOneRequest(List<String> paths, Function<String, Op> read) {
+	CompletableFuture<List<Reply>> readTogether(List<Op> reads) {
+		List<String> paths = reads.stream().map(Op::getPath).toList();
 		Request<List<Reply>> request = (zk, replies) -> {
-			List<Op> reads = paths.stream().map(read).toList();
 			zk.multi(reads, (rc, at, context, results) -> replies.accept(toReplies(paths, rc, results)), null);
 		};
 		return execute(request, (failure) -> Collections.nCopies(paths.size(), Reply.failed(failure)));

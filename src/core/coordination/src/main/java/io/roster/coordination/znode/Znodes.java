@@ -118,7 +118,7 @@ public interface Znodes {
 	 * @param path the path of the znode
 	 * @param acl the callback that receives the ACL, if it could be read, before the
 	 * reply completes
-	 * @return the reply, without znodes
+	 * @return the reply, containing the znode with its stat and without data
 	 */
 	CompletableFuture<Reply> readAcl(String path, Consumer<List<ACL>> acl);
 
