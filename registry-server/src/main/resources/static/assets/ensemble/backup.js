@@ -31,6 +31,8 @@ addMessages({
     'backup.changed': 'Changed since the backup, will be overwritten: {count}',
     'backup.refused': 'Cannot be restored: {count}',
     'backup.leftOut': 'Trees of other programs, which stay as they are: {count}',
+    'backup.split': 'Too large for one transaction, so these applications can see old and new ' +
+      'values mixed during the restore: {count}',
     'backup.partial': 'Save without these znodes',
     'backup.same': 'No znode needs to be written.',
     'backup.done': 'The backup was restored.',
@@ -54,6 +56,7 @@ addMessages({
     'backup.changed': '备份后有更改，将被覆盖：{count}',
     'backup.refused': '无法恢复：{count}',
     'backup.leftOut': '其他程序的子树，保持不变：{count}',
+    'backup.split': '以下应用的值无法放入一个事务，恢复期间应用可能同时看到新值和旧值：{count}',
     'backup.partial': '跳过这些 znode 并下载',
     'backup.same': '没有需要写入的 znode。',
     'backup.done': '备份已恢复。',
@@ -135,8 +138,10 @@ function renderRestorePlan(plan, isSame) {
   const pathLists = ['changed', 'created', 'refused'].map((outcome) =>
     renderPaths(outcome, plan[outcome], plan.reasons),
   );
-  const leftOut = plan.leftOut ?? [];
-  pathLists.push(renderPaths('leftOut', { count: leftOut.length, paths: leftOut }));
+  for (const list of ['split', 'leftOut']) {
+    const paths = plan[list] ?? [];
+    pathLists.push(renderPaths(list, { count: paths.length, paths }));
+  }
   return html`<p>
       ${t('backup.newest', { znodes: plan.znodes, at: formatTime(plan.lastChange) })}
       ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}

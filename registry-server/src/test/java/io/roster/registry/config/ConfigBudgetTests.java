@@ -1,6 +1,11 @@
 package io.roster.registry.config;
 
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -94,6 +99,31 @@ class ConfigBudgetTests extends AbstractServerTests {
 		assertThat(this.api.send("DELETE", "/api/v1/config/full/a", "").statusCode()).isEqualTo(204);
 		assertThat(this.api.json("/api/v1/config").get("applications"))
 			.hasToString("[{\"name\":\"full\",\"properties\":1},{\"name\":\"other\",\"properties\":1}]");
+	}
+
+	@Test
+	void aRestorePassesTheBudgetAndThenCountsTowardsIt() throws Exception {
+		String value = "x".repeat(40_000);
+		written(step("restored", value, "a"));
+		HttpClient http = HttpClient.newHttpClient();
+		URI ensemble = URI.create("http://127.0.0.1:" + port() + "/api/v1/ensemble/");
+		byte[] backup = http
+			.send(HttpRequest.newBuilder(ensemble.resolve("backup")).build(), BodyHandlers.ofByteArray())
+			.body();
+		written(step("restored", "1", "a"));
+		written(step("restored", "2", "a"));
+		written(step("filler", "y".repeat(38_000), "a", "b"));
+		written(step("filler", "1", "c"));
+
+		HttpRequest restore = HttpRequest.newBuilder(ensemble.resolve("restore?path=/config/restored"))
+			.header("Content-Type", "application/octet-stream")
+			.POST(BodyPublishers.ofByteArray(backup))
+			.build();
+		assertThat(http.send(restore, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
+		assertThat(this.api.json("/api/v1/config/restored").at("/properties/0/value").asString()).isEqualTo(value);
+		assertThat(this.tree.latest().recordsOf(new PropertyKey("restored", "a"))).hasSize(2);
+		Problems.assertProblem(step("filler", "1", "d"), 429, "too-much-config");
+		written(step("restored", "3", "a"));
 	}
 
 	@Test

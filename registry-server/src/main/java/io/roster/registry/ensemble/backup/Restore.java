@@ -1,5 +1,7 @@
 package io.roster.registry.ensemble.backup;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -125,12 +127,7 @@ final class Restore {
 	 */
 	void run() throws KeeperException, InterruptedException {
 		ZnodeRestore restore = new ZnodeRestore(this.session, this.survey.scope, this.writes);
-		this.survey.read((znode) -> {
-			if (this.survey.scope.includes(znode)) {
-				restore.restore(znode);
-			}
-		});
-		restore.awaitAll();
+		restoreZnodes(restore);
 		this.survey.read((znode) -> {
 			if (znode.hasHadChildren() && this.survey.scope.needsSequenceRestored(znode)) {
 				advanceSequence(znode);
@@ -140,6 +137,30 @@ final class Restore {
 			}
 		});
 		restoreInstances();
+	}
+
+	private void restoreZnodes(ZnodeRestore restore) throws KeeperException, InterruptedException {
+		try (SavedApplications applications = new SavedApplications()) {
+			this.survey.read((znode) -> {
+				if (!this.survey.scope.includes(znode)) {
+					return;
+				}
+				String application = this.survey.scope.applicationOf(znode.path());
+				if (application != null) {
+					applications.add(application, znode);
+				}
+				else {
+					restore.restore(znode);
+				}
+			});
+			restore.awaitAll();
+			for (String application : applications.names()) {
+				restore.restoreApplication(applications, application);
+			}
+		}
+		catch (IOException ex) {
+			throw new UncheckedIOException(ex);
+		}
 	}
 
 	/**
@@ -235,8 +256,8 @@ final class Restore {
 	RestoreView toView(boolean isOtherEnsemble, boolean areTokensRaised) {
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,
 				this.writes.created.toView(), this.writes.changed.toView(), this.writes.refused.toView(),
-				this.writes.reasons, this.survey.scope.installations(), this.survey.scope.leftOut(), areTokensRaised,
-				isOtherEnsemble, false);
+				this.writes.reasons, this.writes.split, this.survey.scope.installations(), this.survey.scope.leftOut(),
+				areTokensRaised, isOtherEnsemble, false);
 	}
 
 }

@@ -390,6 +390,18 @@ final class RestoreScope {
 	}
 
 	/**
+	 * Returns the path of the application, without a profile, whose values the znode is
+	 * restored with, or {@code null} if the znode is restored on its own.
+	 */
+	@Nullable String applicationOf(String path) {
+		String root = this.roots.config();
+		if (!isBelow(path, root) || !isConfiguration(ConfigReader.folderOf(root, path))) {
+			return null;
+		}
+		return root + "/" + ConfigReader.applicationOf(root, path);
+	}
+
+	/**
 	 * Returns whether applications may write to the given path: the tree of the locks, or
 	 * exactly the root of the instances or of the services.
 	 */

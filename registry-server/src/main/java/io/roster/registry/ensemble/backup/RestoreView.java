@@ -15,6 +15,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param changed the znodes whose data differed from the backup
  * @param refused the znodes that could not be restored
  * @param reasons the reason for each listed refusal, by path
+ * @param split the applications whose values do not fit into one transaction
  * @param installations the paths of the other installations in the backup
  * @param leftOut the existing trees of other programs, which are not restored
  * @param tokensRaised whether the fencing tokens were raised
@@ -29,6 +30,8 @@ record RestoreView(@Schema(description = "When the newest znode of the backup wa
 		@Schema(description = "Znodes that are not restored") Some refused,
 		@Schema(description = "For each listed path in refused, the reason",
 				example = "{}") Map<String, String> reasons,
+		@Schema(description = "A warning: the values of these applications do not fit into one transaction.",
+				example = "[]") List<String> split,
 		@Schema(description = "The paths of other installations of Roster. Their own servers restore them.",
 				example = "[]") List<String> installations,
 		@Schema(description = "The existing trees of other programs in a shared ensemble. To restore one, name its path.",
@@ -40,7 +43,7 @@ record RestoreView(@Schema(description = "When the newest znode of the backup wa
 
 	RestoreView withLogGap() {
 		return new RestoreView(this.lastChange, this.znodes, this.created, this.changed, this.refused, this.reasons,
-				this.installations, this.leftOut, this.tokensRaised, this.otherEnsemble, true);
+				this.split, this.installations, this.leftOut, this.tokensRaised, this.otherEnsemble, true);
 	}
 
 	/**

@@ -9,6 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.RequestOutcome;
+import io.roster.coordination.znode.CommitWindow;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.Znodes;
 import io.roster.registry.shared.ZnodeRoots;
@@ -43,6 +44,11 @@ final class RestoreWrites {
 	final Map<String, String> reasons;
 
 	/**
+	 * The paths of the applications whose values need several transactions.
+	 */
+	final List<String> split;
+
+	/**
 	 * The path of the team whose session is used, or empty for this installation.
 	 */
 	private final String chroot;
@@ -59,8 +65,8 @@ final class RestoreWrites {
 	 * paths are only counted
 	 */
 	RestoreWrites(Znodes znodes, boolean isDryRun, int maxPaths) {
-		this(new PathList(maxPaths), new PathList(maxPaths), new PathList(maxPaths), new TreeMap<>(), "", znodes,
-				isDryRun);
+		this(new PathList(maxPaths), new PathList(maxPaths), new PathList(maxPaths), new TreeMap<>(), new ArrayList<>(),
+				"", znodes, isDryRun);
 	}
 
 	/**
@@ -70,8 +76,8 @@ final class RestoreWrites {
 	 * may have users that are unknown to this server.
 	 */
 	RestoreWrites forTeam(String team, Znodes session, ZnodeRoots roots) throws KeeperException, InterruptedException {
-		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.refused, this.reasons, team, session,
-				this.isDryRun);
+		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.refused, this.reasons, this.split,
+				team, session, this.isDryRun);
 		BlockingReplies
 			.requireReply(session.readAcl(roots.locks(), (acl) -> writes.inheritAcl(ZnodeGrant.SHARED, acl)));
 		BlockingReplies
@@ -154,6 +160,15 @@ final class RestoreWrites {
 		if (this.refused.add(this.chroot + path)) {
 			this.reasons.put(this.chroot + path, reason);
 		}
+	}
+
+	/** Keeps large transactions from filling the heap of ZooKeeper's servers. */
+	void makeRoom(String path, int bytes) {
+		CommitWindow.makeRoom(this.znodes, path, bytes);
+	}
+
+	void recordSplit(String application) {
+		this.split.add(this.chroot + application);
 	}
 
 	/**

@@ -1,18 +1,17 @@
 package io.roster.registry.ensemble.backup;
 
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.queue.LockConfig;
@@ -24,13 +23,11 @@ import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Id;
-import org.apache.zookeeper.data.Stat;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Creates missing znodes and overwrites the data of existing ones with the data from the
- * backup. Requests are pipelined. Replies arrive in request order, so a parent is always
- * created before its children.
+ * backup. Znodes are compared in batches. Writes are pipelined in the order of the
+ * backup, so a parent is always created before its children.
  */
 @RequiredArgsConstructor
 final class ZnodeRestore {
@@ -43,69 +40,92 @@ final class ZnodeRestore {
 
 	private final RestoreWrites writes;
 
-	private final List<CompletableFuture<ZnodeResult>> pending = new ArrayList<>();
+	private final List<StoredZnode> pending = new ArrayList<>();
 
-	private final Map<String, CompletableFuture<Reply>> dryRunRepliesByParent = new ConcurrentHashMap<>();
+	private final Map<String, CompletableFuture<Reply>> dryRunRepliesByParent = new HashMap<>();
 
 	private long pendingBytes;
 
 	/**
-	 * Starts restoring the given znode. Blocks in {@link #awaitAll} if too many requests
-	 * or bytes are in flight.
+	 * Queues the given znode. Blocks in {@link #awaitAll} if the queue is full.
 	 */
 	void restore(StoredZnode znode) throws KeeperException, InterruptedException {
-		this.pending.add(this.session.stat(znode.path()).thenCompose((current) -> createOrUpdate(znode, current)));
-		this.pendingBytes += znode.size();
-		if (this.pending.size() >= BlockingReplies.MAX_REQUESTS_IN_FLIGHT
-				|| this.pendingBytes >= BlockingReplies.MAX_BYTES_IN_FLIGHT) {
+		if (enqueue(znode)) {
 			awaitAll();
 		}
 	}
 
-	/**
-	 * Waits for all pending znodes and records each write as created, changed or refused.
-	 */
-	void awaitAll() throws KeeperException, InterruptedException {
-		for (CompletableFuture<ZnodeResult> each : this.pending) {
-			ZnodeResult result = BlockingReplies.await(each);
-			Reply reply = BlockingReplies.requireReply(result.reply());
-			if (result.list() != null) {
-				this.writes.recordResult(result.list(), result.path(), reply);
-			}
-		}
+	/** Returns whether the queue is full. */
+	private boolean enqueue(StoredZnode znode) {
+		this.pending.add(znode);
+		this.pendingBytes += znode.size();
+		return this.pending.size() >= BlockingReplies.MAX_REQUESTS_IN_FLIGHT
+				|| this.pendingBytes >= BlockingReplies.MAX_BYTES_IN_FLIGHT;
+	}
+
+	/** Empties the queue, and returns the znodes that are not as they should be. */
+	private List<ZnodeComparison> takeDifferences() throws KeeperException, InterruptedException {
+		List<ZnodeComparison> all = ZnodeComparison.of(this.session, this.pending);
 		this.pending.clear();
 		this.pendingBytes = 0;
+		return all.stream().filter((each) -> !each.hasSameData() && !keepsData(each)).toList();
 	}
 
-	/** The current data may be large, so it is read only if it has the same length. */
-	private CompletableFuture<ZnodeResult> createOrUpdate(StoredZnode znode, Reply current) {
-		String path = znode.path();
-		if (current.outcome() == RequestOutcome.NO_NODE) {
-			return create(znode).thenApply((reply) -> new ZnodeResult(path, this.writes.created, reply));
+	private boolean keepsData(ZnodeComparison comparison) {
+		return comparison.current().isDone() && this.scope.keepsData(comparison.saved());
+	}
+
+	/**
+	 * Restores all queued znodes, and records each write as created, changed or refused.
+	 */
+	void awaitAll() throws KeeperException, InterruptedException {
+		List<ZnodeComparison> differences = takeDifferences();
+		List<CompletableFuture<Reply>> replies = differences.stream().map(this::write).toList();
+		for (int i = 0; i < differences.size(); i++) {
+			ZnodeComparison difference = differences.get(i);
+			PathList done = difference.isMissing() ? this.writes.created : this.writes.changed;
+			this.writes.recordResult(done, difference.saved().path(), BlockingReplies.requireReply(replies.get(i)));
 		}
-		if (!current.isDone()) {
-			return CompletableFuture.completedFuture(new ZnodeResult(path, this.writes.changed, current));
+	}
+
+	private CompletableFuture<Reply> write(ZnodeComparison difference) {
+		if (difference.isMissing()) {
+			return create(difference.saved());
 		}
-		if (this.scope.keepsData(znode)) {
-			return unchanged(path, current);
+		if (!difference.current().isDone()) {
+			return CompletableFuture.completedFuture(difference.current());
 		}
-		Stat stat = Objects.requireNonNull(current.node().stat());
-		if (stat.getDataLength() != znode.size()) {
-			return update(znode, stat);
-		}
-		if (znode.size() == 0) {
-			return unchanged(path, current);
-		}
-		return this.session.znodes().read(path).thenCompose((read) -> {
-			if (read.isDone() && Arrays.equals(read.node().data(), znode.data())) {
-				return unchanged(path, read);
+		return this.writes.commit(buildUpdateOperations(difference));
+	}
+
+	/**
+	 * Restores the values of an application together. The queue must be empty.
+	 * @param folder the path of the application, without a profile
+	 */
+	void restoreApplication(SavedApplications applications, String folder)
+			throws IOException, KeeperException, InterruptedException {
+		ApplicationTransaction transaction = new ApplicationTransaction(folder, this.writes);
+		applications.read(folder, (znode) -> {
+			if (enqueue(znode)) {
+				addDifferences(transaction);
 			}
-			return update(znode, stat);
 		});
+		addDifferences(transaction);
+		transaction.commit();
 	}
 
-	private static CompletableFuture<ZnodeResult> unchanged(String path, Reply reply) {
-		return CompletableFuture.completedFuture(new ZnodeResult(path, null, reply));
+	private void addDifferences(ApplicationTransaction transaction) throws KeeperException, InterruptedException {
+		for (ZnodeComparison difference : takeDifferences()) {
+			if (difference.isMissing()) {
+				transaction.add(createOperation(difference.saved()));
+			}
+			else if (difference.current().isDone()) {
+				transaction.add(overwriteOperation(difference.saved()));
+			}
+			else {
+				transaction.refuse(difference.saved().path(), difference.current());
+			}
+		}
 	}
 
 	private CompletableFuture<Reply> create(StoredZnode znode) {
@@ -133,7 +153,7 @@ final class ZnodeRestore {
 	 * declaration as the second version of its znode.
 	 */
 	private List<Op> buildCreateOperations(StoredZnode znode) {
-		Op create = Op.create(znode.path(), znode.data(), getInitialAcl(znode), CreateMode.PERSISTENT);
+		Op create = createOperation(znode);
 		if (isLock(znode)) {
 			return List.of(create, Op.setData(znode.path(), znode.data(), 0));
 		}
@@ -144,17 +164,23 @@ final class ZnodeRestore {
 	 * A declared lock is deleted and recreated, so its kind can change only while it has
 	 * no children. Otherwise the waiters of a mutex could become holders of a semaphore.
 	 */
-	private CompletableFuture<ZnodeResult> update(StoredZnode znode, Stat current) {
+	private List<Op> buildUpdateOperations(ZnodeComparison difference) {
+		StoredZnode znode = difference.saved();
+		if (!isLock(znode)) {
+			return List.of(overwriteOperation(znode));
+		}
 		List<Op> changes = new ArrayList<>();
-		if (isLock(znode)) {
-			changes.add(Op.delete(znode.path(), current.getVersion()));
-			changes.addAll(buildCreateOperations(znode));
-		}
-		else {
-			changes.add(Op.setData(znode.path(), znode.data(), Znodes.ANY_VERSION));
-		}
-		return this.writes.commit(changes)
-			.thenApply((reply) -> new ZnodeResult(znode.path(), this.writes.changed, reply));
+		changes.add(Op.delete(znode.path(), difference.version()));
+		changes.addAll(buildCreateOperations(znode));
+		return changes;
+	}
+
+	private Op createOperation(StoredZnode znode) {
+		return Op.create(znode.path(), znode.data(), getInitialAcl(znode), CreateMode.PERSISTENT);
+	}
+
+	private static Op overwriteOperation(StoredZnode znode) {
+		return Op.setData(znode.path(), znode.data(), Znodes.ANY_VERSION);
 	}
 
 	/**
@@ -230,17 +256,6 @@ final class ZnodeRestore {
 		if (current.equals(new HashSet<>(wider))) {
 			this.session.setAcl(parent.path(), getFinalAcl(parent));
 		}
-	}
-
-	/**
-	 * The result of restoring one znode.
-	 *
-	 * @param path the path of the znode
-	 * @param list the list to add the path to if the write succeeded, or {@code null} if
-	 * no write was needed
-	 * @param reply the last reply for the znode
-	 */
-	private record ZnodeResult(String path, @Nullable PathList list, Reply reply) {
 	}
 
 }

@@ -10,7 +10,8 @@
  * may be shared, it leaves out the existing trees of other programs, and
  * {@code LostTrees} finds those that seem to have lost data.</li>
  * <li>In a full restore, {@code TokenRaise} raises the floor of the fencing tokens.</li>
- * <li>{@code Restore} passes each znode to {@code ZnodeRestore}. It then advances the
+ * <li>{@code Restore} passes each znode to {@code ZnodeRestore}, which writes an
+ * application's values in an {@code ApplicationTransaction}. It then advances the
  * sequence counters and creates the instances with health checks.</li>
  * <li>After a full restore, {@code TeamRestore} raises the tokens of the teams. If the
  * selected path belongs to a team, it restores that path in a session with the team's

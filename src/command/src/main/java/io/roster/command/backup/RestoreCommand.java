@@ -181,6 +181,10 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 		if (!writesZnodes(result) && count(result, "refused") == 0) {
 			terminal().print("No znode needs to be written.");
 		}
+		for (Object path : result.getArray("split", new JsonArray())) {
+			terminal().printError("warning: the values of " + Terminal.escape(path.toString())
+					+ " do not fit into one transaction. The application can see old and new values mixed during the restore.");
+		}
 		if (result.getBoolean("logGap", false)) {
 			terminal().printError("warning: the archive's transaction log has a gap that no readable snapshot covers. "
 					+ "The writes in the gap are missing. If you can, use the archive of another member.");

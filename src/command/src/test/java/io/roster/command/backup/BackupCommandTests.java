@@ -106,6 +106,17 @@ class BackupCommandTests {
 	}
 
 	@Test
+	void aRestoreWarnsOfValuesThatNeedSeveralTransactions() throws IOException {
+		Path file = Files.write(this.folder.resolve("backup"), snapshot());
+		this.server.answer("GET /caller", "{'role':'operator'}");
+		this.server.answer("POST /ensemble/restore?dryRun=false",
+				"{'split':['/config/shop'],'created':{'count':0},'changed':{'count':0},'refused':{'count':0}}");
+		Run run = this.server.run("restore", "--yes", file.toString());
+		assertThat(run.code()).isZero();
+		assertThat(run.err()).contains("/config/shop do not fit into one transaction");
+	}
+
+	@Test
 	void theJsonOfARestoreDistinguishesPlanAndResultAndOmitsThePrompt() throws Exception {
 		Path file = Files.write(this.folder.resolve("backup"), snapshot());
 		String plan = "{'created':{'count':1,'paths':['/a']},'changed':{'count':0},'refused':{'count':0}}";
