@@ -47,6 +47,9 @@ final class ZnodeReads {
 	/** Half of ZooKeeper's default {@code jute.maxbuffer}. */
 	private static final int MAX_REQUEST_BYTES = 512 * 1024;
 
+	/** ZooKeeper 3.10 refuses more, by default: {@code zookeeper.multiRead.maxOps}. */
+	private static final int MAX_OPERATIONS = 1000;
+
 	/** The bytes that a chroot and the header of an operation are assumed to add. */
 	private static final int OPERATION_BYTES = 80;
 
@@ -137,16 +140,20 @@ final class ZnodeReads {
 	/** Divides znodes into batches for {@link #read}, without dividing a group. */
 	static List<List<Head>> batchesOfGroups(Collection<List<Head>> groups) {
 		List<List<Head>> batches = new ArrayList<>();
+		int operations = 0;
 		long requestBytes = 0;
 		long replyBytes = 0;
 		for (List<Head> group : groups) {
+			int count = group.stream().mapToInt(Head::operations).sum();
 			long request = group.stream().mapToLong(Head::requestBytes).sum();
 			long reply = group.stream().mapToLong(Head::replyBytes).sum();
+			operations += count;
 			requestBytes += request;
 			replyBytes += reply;
-			if (batches.isEmpty() || requestBytes > MAX_REQUEST_BYTES
+			if (batches.isEmpty() || operations > MAX_OPERATIONS || requestBytes > MAX_REQUEST_BYTES
 					|| replyBytes > BlockingReplies.MAX_BYTES_IN_FLIGHT) {
 				batches.add(new ArrayList<>());
+				operations = count;
 				requestBytes = request;
 				replyBytes = reply;
 			}
@@ -235,9 +242,13 @@ final class ZnodeReads {
 			return Math.max(this.stat.getMzxid(), this.stat.getPzxid());
 		}
 
+		private int operations() {
+			return hasChildren() ? 2 : 1;
+		}
+
 		private long requestBytes() {
 			long operation = (long) this.path.getBytes(StandardCharsets.UTF_8).length + OPERATION_BYTES;
-			return hasChildren() ? 2 * operation : operation;
+			return operations() * operation;
 		}
 
 		private long replyBytes() {

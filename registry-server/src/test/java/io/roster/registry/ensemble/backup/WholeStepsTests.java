@@ -121,11 +121,11 @@ class WholeStepsTests {
 
 	@Test
 	void backupAndRestoreReadInBatches() throws Exception {
-		createValues("/config/shop", 500);
+		createValues("/config/shop", 1_200);
 		createValues("/other", 500);
 		long before = reads();
 		Path backup = backUp();
-		assertThat(reads() - before).isBetween(1_000L, 1_100L);
+		assertThat(reads() - before).isBetween(1_700L, 1_800L);
 		before = reads();
 		assertThat(restore(backup, false).changed().count()).isZero();
 		assertThat(reads() - before).isLessThan(200);
