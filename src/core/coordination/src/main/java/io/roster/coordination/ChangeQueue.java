@@ -179,7 +179,7 @@ final class ChangeQueue {
 	private void read(PendingChange change) {
 		Stat stat = Node.statOf(this.content.snapshot().find(change.path));
 		if (stat == null || ReadBatches.sizeOfNode(stat) <= this.requests.maxResponseBytes()) {
-			readData(change);
+			readData(change.path);
 			return;
 		}
 		readStat(change.path, (currentStat) -> {
@@ -187,7 +187,7 @@ final class ChangeQueue {
 				change.resolve(null);
 			}
 			else if (ReadBatches.sizeOfNode(currentStat) <= this.requests.maxResponseBytes()) {
-				readData(change);
+				readData(change.path);
 			}
 			else {
 				change.resolve(new Node(change.path, currentStat.getCzxid(), currentStat, null));
@@ -195,21 +195,30 @@ final class ChangeQueue {
 		});
 	}
 
-	private void readData(PendingChange change) {
-		change.reading = true;
-		this.requests.readData(change.path, (code, stat, data) -> {
-			change.reading = false;
-			if (stat != null) {
-				change.resolve(this.selection.limit(new Node(change.path, stat.getCzxid(), stat, data)));
-			}
-			else if (code == Code.NOAUTH) {
-				change.resolve(new Node(change.path, change.creationZxid(), null, null));
-			}
-			else {
-				change.resolve(null);
+	/**
+	 * A node has one read at a time, which resolves all changes that were queued before
+	 * it was sent. With a read for each event, a fast writer would leave the mirror ever
+	 * further behind.
+	 */
+	private void readData(String path) {
+		List<PendingChange> covered = unresolved(path).takeWhile((change) -> !change.reading).toList();
+		if (covered.isEmpty()) {
+			return;
+		}
+		covered.forEach((change) -> change.reading = true);
+		this.requests.readData(path, (code, stat, data) -> {
+			Node node = (stat != null) ? this.selection.limit(new Node(path, stat.getCzxid(), stat, data)) : null;
+			for (PendingChange change : covered) {
+				change.reading = false;
+				change.resolve((code == Code.NOAUTH) ? new Node(path, change.creationZxid(), null, null) : node);
 			}
 			publishResolved();
+			readData(path);
 		});
+	}
+
+	private Stream<PendingChange> unresolved(String path) {
+		return this.reads.getOrDefault(path, List.of()).stream().filter((change) -> !change.resolved);
 	}
 
 	/**

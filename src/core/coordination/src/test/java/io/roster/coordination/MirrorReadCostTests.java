@@ -64,6 +64,28 @@ class MirrorReadCostTests {
 	}
 
 	@Test
+	void allWritesDuringAReadCostOneFurtherRead() throws Exception {
+		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+				Coordination coordination = Coordination.over(client, SILENT)) {
+			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.withData()));
+			this.handles.requests().clear();
+			this.handles.holdReads();
+			writer.create().forPath("/many/w");
+			for (int i = 1; i <= 20; i++) {
+				writer.setData().forPath("/many/w", Expect.bytes("v" + i));
+			}
+			writer.create().forPath("/many/last");
+			Expect.soon(() -> assertThat(this.handles.requests()).contains("getData /many/last"));
+			this.handles.releaseReads();
+			Expect.soon(() -> assertThat(mirror.snapshot().node("/many/last")).isPresent());
+			assertThat(mirror.snapshot().node("/many/w").orElseThrow().data()).isEqualTo(Expect.bytes("v20"));
+			assertThat(this.handles.requests()).filteredOn("getData /many/w"::equals).hasSize(2);
+			writer.delete().forPath("/many/w");
+			writer.delete().forPath("/many/last");
+		}
+	}
+
+	@Test
 	void aDeletionDoesNotWaitForAReadOfTheSameNode() throws Exception {
 		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
 				Coordination coordination = Coordination.over(client, SILENT)) {
