@@ -7,6 +7,7 @@ import java.util.function.Consumer;
 import org.apache.jute.BinaryInputArchive;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.ZKDatabase;
+import org.apache.zookeeper.server.ZooKeeperServer;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig;
 import org.apache.zookeeper.server.quorum.QuorumPeerConfig.ConfigException;
 import org.apache.zookeeper.util.ServiceUtils;
@@ -63,6 +64,9 @@ final class SharedJvm {
 		system.putIfAbsent(LOG_SIZE_PROPERTY, String.valueOf(256 * 1024));
 		// The connections for votes are idle between elections, so firewalls forget them.
 		system.putIfAbsent(KEEP_ALIVE_PROPERTY, "true");
+		// The cache counts responses and not bytes, so large znodes would take the heap
+		// twice.
+		system.putIfAbsent(ZooKeeperServer.GET_DATA_RESPONSE_CACHE_SIZE, "0");
 		system.putIfAbsent(ServerCnxnFactory.ZOOKEEPER_SERVER_CNXN_FACTORY, MemberConnections.class.getName());
 	}
 
