@@ -64,7 +64,7 @@ public class VersionReader {
 			}
 			int size = PropertyNodes.stat(record).getDataLength()
 					+ record.path().getBytes(StandardCharsets.UTF_8).length + READ_OVERHEAD_BYTES;
-			if (bytes + size > BATCH_BYTES) {
+			if (bytes + size > BATCH_BYTES || batch.size() == Znodes.MAX_READS) {
 				readBatch(batch, versions);
 				batch = new ArrayList<>();
 				bytes = 0;

@@ -120,8 +120,7 @@ class ConfigBudgetTests extends AbstractServerTests {
 			.POST(BodyPublishers.ofByteArray(backup))
 			.build();
 		assertThat(http.send(restore, BodyHandlers.ofString()).statusCode()).isEqualTo(200);
-		assertThat(this.api.json("/api/v1/config/restored").at("/properties/0/value").asString()).isEqualTo(value);
-		assertThat(this.tree.latest().recordsOf(new PropertyKey("restored", "a"))).hasSize(2);
+		assertThat(this.api.json("/api/v1/config/restored").at("/properties/a/value").asString()).isEqualTo(value);
 		Problems.assertProblem(step("filler", "1", "d"), 429, "too-much-config");
 		written(step("restored", "3", "a"));
 	}

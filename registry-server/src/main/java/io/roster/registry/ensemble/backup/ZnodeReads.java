@@ -15,6 +15,7 @@ import io.roster.coordination.Node;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SeparateSession;
+import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.ReportNode;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.problem.Problem;
@@ -46,9 +47,6 @@ final class ZnodeReads {
 
 	/** Half of ZooKeeper's default {@code jute.maxbuffer}. */
 	private static final int MAX_REQUEST_BYTES = 512 * 1024;
-
-	/** ZooKeeper 3.10 refuses more, by default: {@code zookeeper.multiRead.maxOps}. */
-	private static final int MAX_OPERATIONS = 1000;
 
 	/** The bytes that a chroot and the header of an operation are assumed to add. */
 	private static final int OPERATION_BYTES = 80;
@@ -150,7 +148,7 @@ final class ZnodeReads {
 			operations += count;
 			requestBytes += request;
 			replyBytes += reply;
-			if (batches.isEmpty() || operations > MAX_OPERATIONS || requestBytes > MAX_REQUEST_BYTES
+			if (batches.isEmpty() || operations > Znodes.MAX_READS || requestBytes > MAX_REQUEST_BYTES
 					|| replyBytes > BlockingReplies.MAX_BYTES_IN_FLIGHT) {
 				batches.add(new ArrayList<>());
 				operations = count;

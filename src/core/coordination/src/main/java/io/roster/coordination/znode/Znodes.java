@@ -35,6 +35,12 @@ public interface Znodes {
 	int ANY_VERSION = -1;
 
 	/**
+	 * The number of reads that one request may have. ZooKeeper 3.10 refuses more by
+	 * default: {@code zookeeper.multiRead.maxOps}.
+	 */
+	int MAX_READS = 1000;
+
+	/**
 	 * Returns the operations for the current session. Do not call this method on a thread
 	 * of ZooKeeper's client, because it may block there.
 	 * @param coordination the connection
@@ -107,7 +113,7 @@ public interface Znodes {
 	/**
 	 * Reads several znodes in one request. Their data must fit into one response, because
 	 * an oversized response breaks the connection.
-	 * @param paths the paths of the znodes
+	 * @param paths the paths of at most {@link #MAX_READS} znodes
 	 * @return one reply per path, in the same order
 	 */
 	CompletableFuture<List<Reply>> readAll(List<String> paths);

@@ -18,6 +18,7 @@ import java.util.concurrent.TimeoutException;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
+import io.roster.coordination.znode.Znodes;
 import org.apache.curator.utils.ZKPaths;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
@@ -58,7 +59,8 @@ final class WholeSnapshots {
 	@Nullable Map<String, Snapshot> attempt(ZooKeeper handle) throws InterruptedException, ExecutionException, TimeoutException {
 		Map<String, Snapshot> seen = snapshots();
 		Map<String, Node> before = flatten(seen);
-		if (!fitsIntoResponse(before, handle)) {
+		boolean fitsIntoRequest = this.changing.size() + this.mirrors.size() <= Znodes.MAX_READS;
+		if (!fitsIntoRequest || !fitsIntoResponse(before, handle)) {
 			this.changing.clear();
 		}
 		List<Op> reads = new ArrayList<>(this.changing.stream().map(Op::getData).toList());
