@@ -70,7 +70,7 @@ async function compareText(application, text, options) {
       throw errorInLine('editor.profile', lineOfProfile(text));
     }
     if (cause === 'MASKED_LIST') {
-      throw new Error(t('editor.masked.list', { list: key }));
+      throw new Error(t('editor.masked.list', { list: key }), { cause: error });
     }
     if (cause in MESSAGES) {
       throw errorInLine(MESSAGES[cause], line, { first: firstLine, key });
