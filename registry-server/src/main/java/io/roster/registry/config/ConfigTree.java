@@ -22,6 +22,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.Subscription;
+import io.roster.coordination.znode.WholeSnapshots;
 import io.roster.coordination.znode.Znodes;
 import io.roster.neighbours.OtherProducts;
 import io.roster.registry.access.acl.AclProperties;
@@ -29,8 +30,6 @@ import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Reversal;
 import jakarta.annotation.PreDestroy;
 import lombok.extern.slf4j.Slf4j;
-import org.apache.zookeeper.KeeperException;
-import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -145,7 +144,7 @@ public class ConfigTree {
 	}
 
 	private CompletableFuture<ConfigSnapshot> read(int roundsLeft) {
-		return syncAndCapture().thenCompose((snapshot) -> {
+		return WholeSnapshots.afterSync(List.of(this.values, this.records), this::capture).thenCompose((snapshot) -> {
 			if (snapshot.isWhole()) {
 				return CompletableFuture.completedFuture(snapshot);
 			}
@@ -153,27 +152,6 @@ public class ConfigTree {
 				.thenCompose((done) -> (roundsLeft > 1) ? read(roundsLeft - 1)
 						: CompletableFuture.completedFuture(latest()));
 		});
-	}
-
-	/**
-	 * Uses the handle itself, because {@link Mirror#isIdle} needs the callback's thread.
-	 * A stage of a future may run later, on the caller's thread.
-	 */
-	private CompletableFuture<ConfigSnapshot> syncAndCapture() {
-		ZooKeeper handle = this.values.handleForRequests();
-		if (handle == null || this.records.handleForRequests() != handle) {
-			return CompletableFuture.failedFuture(new KeeperException.ConnectionLossException());
-		}
-		CompletableFuture<ConfigSnapshot> captured = new CompletableFuture<>();
-		handle.sync("/", (code, path, context) -> {
-			if (code == KeeperException.Code.OK.intValue()) {
-				captured.complete(capture(this.values.isIdle() && this.records.isIdle()));
-			}
-			else {
-				captured.completeExceptionally(KeeperException.create(KeeperException.Code.get(code)));
-			}
-		}, null);
-		return captured;
 	}
 
 	/**

@@ -30,6 +30,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Snapshot;
+import io.roster.coordination.znode.WholeSnapshots;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.cache.ChildData;
 import org.apache.curator.framework.recipes.cache.TreeCacheEvent;
@@ -297,7 +298,7 @@ public final class ConfigMirrors {
 		return found;
 	}
 
-	static Stream<Node> descendants(Snapshot snapshot, String path) {
+	private static Stream<Node> descendants(Snapshot snapshot, String path) {
 		return snapshot.children(path)
 			.stream()
 			.flatMap((child) -> Stream.concat(Stream.of(child), descendants(snapshot, child.path())));

@@ -1,4 +1,4 @@
-package io.roster.config.spring;
+package io.roster.coordination.znode;
 
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,12 +14,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
-import io.roster.coordination.znode.Znodes;
 import org.apache.curator.utils.ZKPaths;
+import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.Code;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.OpResult;
@@ -36,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * so the next attempt reads the changing znodes in that one request, which ZooKeeper
  * answers between two transactions.
  */
-final class WholeSnapshots {
+public final class WholeSnapshots {
 
 	/** What a response has for a znode besides its data or name, rounded up. */
 	private static final int OVERHEAD_BYTES = 100;
@@ -47,16 +48,54 @@ final class WholeSnapshots {
 
 	private final Set<String> changing = new HashSet<>();
 
-	WholeSnapshots(Map<String, Mirror> mirrors, long timeoutMillis) {
+	/**
+	 * Prepares the attempts of one read.
+	 * @param mirrors the mirrors, by a name of the caller's choice
+	 * @param timeoutMillis the limit for each wait
+	 */
+	public WholeSnapshots(Map<String, Mirror> mirrors, long timeoutMillis) {
 		this.mirrors = mirrors;
 		this.timeoutMillis = timeoutMillis;
 	}
 
 	/**
-	 * Blocks for one request.
-	 * @return the snapshots by context, or {@code null} if another attempt is needed
+	 * Lets the caller take snapshots after all earlier writes of any client. Does not
+	 * block. The function runs in the callback itself, as {@link Mirror#isIdle} requires.
+	 * A stage of a future may run later, on the caller's thread.
+	 * @param <T> the type of the result
+	 * @param mirrors at least one mirror
+	 * @param capture takes the snapshots, and is told whether they are whole
+	 * @return a future for the function's result. It fails unless all mirrors are
+	 * connected with one session
 	 */
-	@Nullable Map<String, Snapshot> attempt(ZooKeeper handle) throws InterruptedException, ExecutionException, TimeoutException {
+	public static <T> CompletableFuture<T> afterSync(List<Mirror> mirrors, Function<Boolean, T> capture) {
+		ZooKeeper handle = mirrors.get(0).handleForRequests();
+		if (handle == null || mirrors.stream().anyMatch((mirror) -> mirror.handleForRequests() != handle)) {
+			return CompletableFuture.failedFuture(new KeeperException.ConnectionLossException());
+		}
+		CompletableFuture<T> captured = new CompletableFuture<>();
+		handle.sync("/", (code, path, context) -> {
+			if (code == Code.OK.intValue()) {
+				captured.complete(capture.apply(mirrors.stream().allMatch(Mirror::isIdle)));
+			}
+			else {
+				captured.completeExceptionally(KeeperException.create(Code.get(code)));
+			}
+		}, null);
+		return captured;
+	}
+
+	/**
+	 * Blocks for one request.
+	 * @param handle the handle on which the mirrors are in sync
+	 * @return the snapshots by the names of the mirrors, or {@code null} if another
+	 * attempt is needed
+	 * @throws InterruptedException if the thread is interrupted
+	 * @throws ExecutionException if a mirror cannot catch up
+	 * @throws TimeoutException if a wait reaches the limit
+	 */
+	public @Nullable Map<String, Snapshot> attempt(ZooKeeper handle)
+			throws InterruptedException, ExecutionException, TimeoutException {
 		Map<String, Snapshot> seen = snapshots();
 		Map<String, Node> before = flatten(seen);
 		boolean fitsIntoRequest = this.changing.size() + this.mirrors.size() <= Znodes.MAX_READS;
@@ -101,9 +140,16 @@ final class WholeSnapshots {
 		snapshots.forEach((context, snapshot) -> {
 			String root = Objects.requireNonNull(this.mirrors.get(context)).root();
 			snapshot.node(root).ifPresent((node) -> nodes.put(root, node));
-			ConfigMirrors.descendants(snapshot, root).forEach((node) -> nodes.put(node.path(), node));
+			addDescendants(snapshot, root, nodes);
 		});
 		return nodes;
+	}
+
+	private static void addDescendants(Snapshot snapshot, String path, Map<String, Node> nodes) {
+		for (Node child : snapshot.children(path)) {
+			nodes.put(child.path(), child);
+			addDescendants(snapshot, child.path(), nodes);
+		}
 	}
 
 	/** A response above {@code jute.maxbuffer} would break the connection. */
