@@ -181,6 +181,14 @@ public class ChangeLog {
 		this.journal.retain((record) -> retention.keeps(record.czxid(), HostChangeId.valueIn(record.name())));
 	}
 
+	/** A minute of large steps would have more records than the heap holds. */
+	@Scheduled(fixedDelay = 1000)
+	void deleteOldestEarly() {
+		if (this.journal.mirror().snapshot().size() > MAX_RECORDS + RETAINED) {
+			deleteOldest();
+		}
+	}
+
 	@PreDestroy
 	void close() {
 		this.journal.close();

@@ -8,8 +8,11 @@ import java.util.stream.IntStream;
 import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
+import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.test.context.TestPropertySource;
@@ -20,9 +23,11 @@ import static org.awaitility.Awaitility.await;
 /** A large step of the configuration does not erase the changes before it. */
 @TestPropertySource(properties = "test.own=large-steps")
 @Tag("slow")
+@TestMethodOrder(OrderAnnotation.class)
 class LargeStepTests extends AbstractServerTests {
 
 	@Test
+	@Order(1)
 	void aDrainOutlastsFourImports(@Autowired ChangeLog log) throws Exception {
 		String instance = "/api/v1/services/patched/instances/" + this.nodes.add("patched", 9001);
 		String drain = ApiClient.body("status", "DRAINING", "reason", "kernel update");
@@ -41,6 +46,22 @@ class LargeStepTests extends AbstractServerTests {
 		assertThat(this.api.json("/api/v1/changes?area=INSTANCE").findValuesAsString("reason"))
 			.containsExactly("kernel update");
 		Problems.assertProblem(this.api.get("/api/v1/changes?area=hosts"), 400, "invalid-request");
+	}
+
+	@Test
+	void aBurstOfStepsIsShortenedBeforeTheMinuteEnds(@Autowired ChangeLog log) throws Exception {
+		for (int step = 0; step < 31; step++) {
+			String change = "{\"key\":\"k%d\",\"value\":\"" + step + "\"}";
+			String values = IntStream.range(0, 400)
+				.mapToObj(change::formatted)
+				.collect(Collectors.joining(",", "{\"changes\":[", "]}"));
+			assertThat(this.api.send("POST", "/api/v1/config/burst", values).statusCode()).isEqualTo(200);
+		}
+		await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
+			log.caughtUp().get();
+			log.deleteOldestEarly();
+			assertThat(log.latest().count()).isLessThan(ChangeLog.MAX_RECORDS);
+		});
 	}
 
 }
