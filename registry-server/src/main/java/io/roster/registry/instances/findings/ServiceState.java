@@ -4,8 +4,10 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
@@ -14,6 +16,7 @@ import java.util.stream.Collectors;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.reserve.ReserveFormat;
+import io.roster.registry.instances.findings.Lifetime.End;
 import io.roster.registry.instances.findings.ServiceFinding.Cause;
 import io.roster.registry.instances.findings.ServiceFinding.Level;
 import io.roster.registry.instances.findings.ServiceFinding.Reason;
@@ -51,14 +54,12 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 			// Somebody has stopped the service, whatever has happened before.
 			return null;
 		}
-		List<HistoryEvent> losses = this.timeline.losses(this.now);
-		if (!this.listed.isEmpty() && losses.isEmpty() && this.listed.stream().allMatch(ServiceState::isUp)) {
+		if (!this.listed.isEmpty() && !this.timeline.hasDeaths() && this.listed.stream().allMatch(ServiceState::isUp)) {
 			return null;
 		}
 		List<Instance> registered = this.listed.stream().filter(ServiceState::isRegisteredHere).toList();
 		int up = (int) registered.stream().filter(ServiceState::isUp).count();
-		List<Reason> reasons = findDown(registered, faults);
-		losses.forEach((loss) -> reasons.add(reasonOf(loss, loss.mayBeStop() ? Cause.LEFT : Cause.DIED)));
+		List<Reason> reasons = findMissing(registered, faults);
 		List<Reason> failures = reasons.stream().filter((reason) -> reason.cause().isFailure()).toList();
 		Reason reason = mostCommon(failures);
 		Level level = Level.NOTICE;
@@ -93,15 +94,74 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 		return instance.status() == InstanceStatus.UP && !instance.suspect();
 	}
 
-	private List<Reason> findDown(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults) {
+	private List<Reason> findMissing(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults) {
+		Map<String, Lifetime> current = currentLifetimes(registered, faults);
+		List<Lifetime> all = new ArrayList<>(this.timeline.ended());
+		all.addAll(current.values());
+		Set<Lifetime> unreplaced = Replacements.findUnreplaced(all, this.now.minus(Timeline.LENGTH));
+		Set<String> replacedPaths = current.values()
+			.stream()
+			.filter((instance) -> instance.end() != null && !unreplaced.contains(instance))
+			.map(Lifetime::path)
+			.collect(Collectors.toSet());
+		List<Reason> reasons = findDown(registered, faults, replacedPaths);
+		for (Lifetime instance : all) {
+			End end = instance.end();
+			HistoryEvent death = (end != null && end.isLoss()) ? end.departure() : null;
+			if (death != null && unreplaced.contains(instance) && isWithin(Timeline.DEATH_PERIOD, death.at())) {
+				reasons.add(reasonOf(death, death.mayBeStop() ? Cause.LEFT : Cause.DIED));
+			}
+		}
+		return reasons;
+	}
+
+	/**
+	 * Returns the instances that have not left, by their first znode. An instance with a
+	 * health check stays registered when it is killed, so it ends when it ceases to
+	 * answer.
+	 */
+	private Map<String, Lifetime> currentLifetimes(List<Instance> registered,
+			Function<Instance, @Nullable StatusReason> faults) {
+		Map<String, Lifetime> lifetimes = new HashMap<>();
+		this.timeline.running().forEach((instance) -> lifetimes.put(instance.path(), instance));
+		for (Instance instance : registered) {
+			Lifetime joined = this.timeline.joined(instance.path());
+			Instant start = (joined != null) ? joined.start() : instance.registeredAt();
+			if (start == null) {
+				continue;
+			}
+			End end = endOf(instance, start, faults.apply(instance));
+			if (joined == null || end != null) {
+				String endpoint = (instance.address() != null) ? instance.address() + ":" + instance.port()
+						: instance.id();
+				lifetimes.put((joined != null) ? joined.path() : instance.path(),
+						new Lifetime(instance.path(), endpoint, start, end));
+			}
+		}
+		return lifetimes;
+	}
+
+	private @Nullable End endOf(Instance instance, Instant start, @Nullable StatusReason fault) {
+		Instant failedAt = (fault != null && fault.lacksAnswer()) ? fault.since() : null;
+		if (failedAt == null || isStarting(instance)) {
+			return null;
+		}
+		// An unreachable instance fails at once, before those that start with it have
+		// joined.
+		Instant earliest = this.timeline.wasUp(instance.path()) ? start : start.plus(Replacements.SAME_START);
+		Instant lostAt = failedAt.isAfter(earliest) ? failedAt : earliest;
+		return new End(lostAt, lostAt, true, null);
+	}
+
+	private List<Reason> findDown(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults,
+			Set<String> replacedPaths) {
 		List<Reason> down = new ArrayList<>();
-		Set<String> replaced = new Replacements(this.timeline, this.now).findReplaced(registered, faults);
 		for (Instance instance : registered) {
 			StatusReason fault = faults.apply(instance);
 			if (fault == null || isStarting(instance)) {
 				continue;
 			}
-			if (replaced.contains(instance.path())) {
+			if (replacedPaths.contains(instance.path())) {
 				down.add(new Reason(Cause.REPLACED, 1, null, fault.since()));
 			}
 			else if (fault.cause() == StatusReason.Cause.CHECK_FAILED) {

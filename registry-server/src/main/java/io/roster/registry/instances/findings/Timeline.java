@@ -2,39 +2,46 @@ package io.roster.registry.instances.findings;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
+import io.roster.registry.instances.findings.Lifetime.End;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.HistoryEvent.Cause;
 import io.roster.registry.instances.history.HistoryEvent.Change;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the recent events of one service say about its instances: which have died, and
- * since when the others are not up.
+ * What the recent events of one service say about its instances: when they have joined
+ * and left, and since when they are not up.
  */
 final class Timeline {
 
 	/** How long a death is reported. */
-	private static final Duration DEATH_PERIOD = Duration.ofHours(1);
+	static final Duration DEATH_PERIOD = Duration.ofHours(1);
 
-	/** How far back the events must reach. */
-	static final Duration LENGTH = DEATH_PERIOD.plus(Deaths.REPLACEMENT);
+	/**
+	 * How far back the events must reach. {@link Replacements} omits the departures of
+	 * the first overlap. Their replacements join within the second, and could hide a
+	 * death within the third.
+	 */
+	static final Duration LENGTH = DEATH_PERIOD.plus(Replacements.OVERLAP.multipliedBy(3));
 
 	/** The two znodes of one instance are written within this time. */
 	private static final Duration BOTH_ZNODES = Duration.ofSeconds(5);
 
-	private final Deaths deaths = new Deaths();
+	private final List<Lifetime> ended = new ArrayList<>();
+
+	private final Map<String, Lifetime> runningByPath = new HashMap<>();
+
+	private final Map<String, String> firstZnodeBySecond = new HashMap<>();
 
 	private final Map<String, HistoryEvent> lastMoveByEndpoint = new HashMap<>();
-
-	private final Map<String, HistoryEvent> firstEventByEndpoint = new HashMap<>();
 
 	private final Set<String> pathsThatWereUp = new HashSet<>();
 
@@ -44,31 +51,66 @@ final class Timeline {
 
 	private @Nullable HistoryEvent lastEvent;
 
+	private Instant lastTime = Instant.MIN;
+
+	private boolean hasDeaths;
+
 	/** Adds the next event, in the order of the history. */
 	void add(HistoryEvent event) {
 		this.lastEvent = event;
-		this.firstEventByEndpoint.putIfAbsent(event.endpoint(), event);
-		if (event.change() == Change.JOINED && !isSecondZnode(event)) {
-			this.deaths.join(event);
-		}
-		if (event.change() != Change.LEFT) {
-			recordStatus(event);
+		// Joins and departures have their times from different clocks.
+		this.lastTime = event.at().isAfter(this.lastTime) ? event.at() : this.lastTime.plusNanos(1);
+		if (event.change() == Change.LEFT) {
+			leave(event);
 			return;
 		}
-		if (!isSecondZnode(event)) {
-			this.deaths.leave(event, lossTime(event), isDeath(event));
+		if (event.change() == Change.JOINED) {
+			join(event);
 		}
-		// In Curator's layout, a restarted instance can have the same path.
-		this.pathsThatWereUp.remove(event.path());
-		this.failingPaths.remove(event.path());
-		this.notUpSinceByPath.remove(event.path());
+		recordStatus(event);
 	}
 
-	/** An instance can have a znode in each layout, and counts only once. */
-	private boolean isSecondZnode(HistoryEvent event) {
+	private void join(HistoryEvent event) {
+		HistoryEvent twin = findTwin(event);
+		if (twin != null) {
+			this.firstZnodeBySecond.put(event.path(), twin.path());
+		}
+		else {
+			this.runningByPath.put(event.path(), new Lifetime(event.path(), event.endpoint(), this.lastTime, null));
+		}
+	}
+
+	private void leave(HistoryEvent event) {
+		String path = event.path();
+		if (findTwin(event) == null) {
+			Lifetime running = this.runningByPath.remove(firstZnodeOf(path));
+			boolean isDeath = isDeath(event);
+			this.hasDeaths |= isDeath;
+			if (running == null || wasUp(path) || isDeath) {
+				End end = new End(this.lastTime, lossTime(event), isDeath, event);
+				this.ended.add(new Lifetime(path, event.endpoint(), (running != null) ? running.start() : null, end));
+			}
+		}
+		// In Curator's layout, a restarted instance can have the same path.
+		this.firstZnodeBySecond.remove(path);
+		this.pathsThatWereUp.remove(path);
+		this.failingPaths.remove(path);
+		this.notUpSinceByPath.remove(path);
+	}
+
+	/**
+	 * Returns the same move of the instance's other znode. An instance can have a znode
+	 * in each layout, and counts only once.
+	 */
+	private @Nullable HistoryEvent findTwin(HistoryEvent event) {
 		HistoryEvent previous = this.lastMoveByEndpoint.put(event.endpoint(), event);
-		return previous != null && previous.change() == event.change() && !folderOf(previous).equals(folderOf(event))
-				&& previous.at().plus(BOTH_ZNODES).isAfter(event.at());
+		boolean isTwin = previous != null && previous.change() == event.change()
+				&& !folderOf(previous).equals(folderOf(event)) && previous.at().plus(BOTH_ZNODES).isAfter(event.at());
+		return isTwin ? previous : null;
+	}
+
+	private String firstZnodeOf(String path) {
+		return this.firstZnodeBySecond.getOrDefault(path, path);
 	}
 
 	private static String folderOf(HistoryEvent event) {
@@ -105,27 +147,31 @@ final class Timeline {
 
 	private Instant lossTime(HistoryEvent departure) {
 		if (!this.failingPaths.contains(departure.path())) {
-			return departure.at();
+			return this.lastTime;
 		}
-		return this.notUpSinceByPath.getOrDefault(departure.path(), departure.at());
+		return this.notUpSinceByPath.getOrDefault(departure.path(), this.lastTime);
+	}
+
+	boolean hasDeaths() {
+		return this.hasDeaths;
 	}
 
 	/**
-	 * Returns whether an instance has restarted or replaced one that was registered
-	 * before a time, and so adds nothing to the service.
+	 * Returns the instances that have left, except those that were stopped before they
+	 * were up.
 	 */
-	boolean continuesOneBefore(Instance instance, Instant time) {
-		HistoryEvent first = this.firstEventByEndpoint.get(instance.address() + ":" + instance.port());
-		boolean isRestart = first != null && (first.change() != Change.JOINED || !first.at().isAfter(time));
-		return isRestart || this.deaths.continuesOneBefore(instance.path(), time);
+	List<Lifetime> ended() {
+		return List.copyOf(this.ended);
 	}
 
-	/**
-	 * Returns the departures of the last hour that were not announced, and have no
-	 * replacement.
-	 */
-	List<HistoryEvent> losses(Instant now) {
-		return this.deaths.after(now.minus(DEATH_PERIOD));
+	/** Returns the instances that have joined, have been up, and have not left. */
+	List<Lifetime> running() {
+		return this.runningByPath.values().stream().filter((instance) -> wasUp(instance.path())).toList();
+	}
+
+	/** Returns the instance with a znode, or {@code null} if no event shows its join. */
+	@Nullable Lifetime joined(String path) {
+		return this.runningByPath.get(firstZnodeOf(path));
 	}
 
 	/**

@@ -1,22 +1,5 @@
 package io.roster.registry.instances.findings;
 
-import java.time.Duration;
-import java.time.Instant;
-import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-
-import io.roster.discovery.Instance;
-import io.roster.discovery.InstanceStatus;
-import io.roster.discovery.Layout;
-import io.roster.discovery.reserve.ReserveFormat;
-import io.roster.registry.instances.history.HistoryEvent;
-import io.roster.registry.instances.history.HistoryEvent.Cause;
-import io.roster.registry.instances.history.HistoryEvent.Change;
-import io.roster.registry.instances.status.StatusReason;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,14 +9,6 @@ import org.springframework.boot.convert.DurationStyle;
 import static org.assertj.core.api.Assertions.assertThat;
 
 class ServiceStateTests {
-
-	private final List<HistoryEvent> events = new ArrayList<>();
-
-	private final Map<String, Instance> instances = new LinkedHashMap<>();
-
-	private final Map<String, StatusReason> faults = new HashMap<>();
-
-	private Instant now = Instant.parse("2026-01-05T04:00:00Z");
 
 	/**
 	 * A step is a duration, or a verb with the instances, one letter each. A capital
@@ -111,94 +86,35 @@ class ServiceStateTests {
 							a sick one takes no replacement     | join abcd, 1h, join e, fail a, 20s, die b        | NOTICE 1 CHECK_FAILED 1
 							its replacement is deployed         | join ab, 1h, kill a, join c, 9m, stop c, join d  | NOTICE 0 REPLACED 1
 							its replacement is killed, too      | join a, 1h, kill a, join b, 9m, kill b, join c   | NOTICE 0 REPLACED 2
-							and that was long ago               | join a, kill a, join b, 9m, kill b, join c, 3h   | NOTICE 0 REPLACED 2
+							and that was long ago               | join a, 1m, kill a, join b, 9m, kill b, join c, 3h | NOTICE 0 REPLACED 2
 							a neighbour is deployed with surge  | join abc, 1h, kill a, 5m, join d, 20s, stop b    | WARNING 1 CHECK_FAILED 1
 							a neighbour is deployed twice       | join ab, 1h, kill a, stop b, join c, stop c, join d | WARNING 1 CHECK_FAILED 1
 							the service shrinks later           | join ab, 1h, kill a, join c, 9m, stop b          | NOTICE 0 REPLACED 1
+							the first of two is never reachable | start a, kill a, 1s, join b, 6m                  | WARNING 1 CHECK_FAILED 1
+							and stays unreachable               | start a, kill a, 1s, join b, 3h                  | WARNING 1 CHECK_FAILED 1
+							and is replaced later               | start a, kill a, 1s, join b, 6m, join c          | NOTICE 0 REPLACED 1
+							the old one is killed last, twice   | join a, 15s, join b, 2s, kill a, 15s, join c, 2s, kill b | NOTICE 0 REPLACED 2
+							a slow deployment overlaps          | join ab, 1h, join c, 100s, join d, die a, 30s, die b |
+							a replacement is not up yet         | join ab, 1h, die a, start c, 1m                  | WARNING 1 DIED 1
+							a failed replacement is removed     | join ab, 1h, kill a, start c, 1m, stop c         | WARNING 1 CHECK_FAILED 1
+							the second attempt succeeds         | join ab, 1h, kill a, start c, kill c, 9m, join d | NOTICE 0 REPLACED 2
+							a death follows an old loss         | join abcdef, 1h, kill a, 3h, die b               | WARNING 2 CHECK_FAILED 1
+							an old replacement is deployed      | join a, 1h, kill a, join b, 3h, join c, 20s, die b | NOTICE 0 REPLACED 1
+							a killed instance is started again  | join ab, 1m, join c, 20s, die c, 1m, join C      |
 							""")
 	void findsWhatIsNotPlanned(String situation, String steps, @Nullable String expected) {
+		SimulatedService service = new SimulatedService();
 		for (String step : steps.split(", ")) {
 			String[] words = step.split(" ");
 			if (words.length == 1) {
-				this.now = this.now.plus(DurationStyle.detectAndParse(step));
+				service.pass(DurationStyle.detectAndParse(step));
 				continue;
 			}
 			for (String id : words[1].split("")) {
-				this.now = this.now.plus(Duration.ofMillis(10));
-				perform(words[0], id);
+				service.perform(words[0], id);
 			}
 		}
-		assertThat(describe(find())).isEqualTo(expected);
-	}
-
-	private void perform(String verb, String id) {
-		switch (verb) {
-			case "join", "recover" -> put(id, InstanceStatus.UP, null);
-			case "start", "fail" -> put(id, InstanceStatus.OUT_OF_SERVICE, StatusReason.Cause.CHECK_FAILED);
-			case "kill" -> {
-				put(id, InstanceStatus.OUT_OF_SERVICE, StatusReason.Cause.CHECK_FAILED);
-				this.faults.put(id, new StatusReason("shop", id, InstanceStatus.OUT_OF_SERVICE,
-						StatusReason.Cause.CHECK_FAILED, null, "connection refused", this.now));
-			}
-			case "leave" -> {
-				this.instances.remove(id);
-				this.events.add(new HistoryEvent("1", this.now, "shop", id, "/servers/" + id, Change.LEFT,
-						Cause.EXPIRED, "UP", address(id), 80, null, true));
-			}
-			case "refuse" -> put(id, InstanceStatus.OUT_OF_SERVICE, StatusReason.Cause.OWN_STATUS);
-			case "drain" -> put(id, InstanceStatus.DRAINING, null);
-			case "takeOut" -> put(id, InstanceStatus.OUT_OF_SERVICE, null);
-			case "stop" -> remove(id, Cause.CLOSED);
-			case "die" -> remove(id, Cause.EXPIRED);
-			case "vanish" -> remove(id, Cause.UNSEEN);
-			case "delete" -> remove(id, Cause.REMOVED);
-			case "twin" -> addEvent("/services/shop/", id, Change.JOINED, Cause.REGISTERED, InstanceStatus.UP, null);
-			case "twinDies" -> addEvent("/services/shop/", id, Change.LEFT, Cause.EXPIRED, InstanceStatus.UP, null);
-			case "reserve" ->
-				this.instances.put(id, instance(id, InstanceStatus.UP, Map.of(ReserveFormat.CENTRE_KEY, "west")));
-			default -> throw new IllegalArgumentException(verb);
-		}
-	}
-
-	private void put(String id, InstanceStatus status, StatusReason.@Nullable Cause fault) {
-		boolean isNew = this.instances.put(id, instance(id, status, Map.of())) == null;
-		HistoryEvent.Reason reason = null;
-		this.faults.remove(id);
-		if (fault != null) {
-			this.faults.put(id, new StatusReason("shop", id, status, fault, null, "status 503", this.now));
-			reason = new HistoryEvent.Reason(fault.name(), "status 503");
-		}
-		addEvent("/servers/", id, isNew ? Change.JOINED : Change.UPDATED, isNew ? Cause.REGISTERED : Cause.CHANGED,
-				status, reason);
-	}
-
-	private Instance instance(String id, InstanceStatus status, Map<String, String> metadata) {
-		Instance before = this.instances.get(id);
-		return new Instance(id, "shop", null, "/servers/" + id, address(id), 80, false, status, metadata,
-				(before != null) ? before.registeredAt() : this.now, Layout.SEQUENTIAL, 1, null, null, false, null);
-	}
-
-	private void remove(String id, Cause cause) {
-		addEvent("/servers/", id, Change.LEFT, cause, Objects.requireNonNull(this.instances.remove(id)).status(), null);
-	}
-
-	private void addEvent(String folder, String id, Change change, Cause cause, InstanceStatus status,
-			HistoryEvent.@Nullable Reason reason) {
-		this.events.add(new HistoryEvent("1", this.now, "shop", id, folder + id, change, cause, status.name(),
-				address(id), 80, reason, false));
-	}
-
-	private static String address(String id) {
-		return "host-" + Character.toLowerCase(id.charAt(0));
-	}
-
-	private @Nullable ServiceFinding find() {
-		Timeline timeline = new Timeline();
-		this.events.stream()
-			.filter((event) -> event.at().isAfter(this.now.minus(Timeline.LENGTH)))
-			.forEach(timeline::add);
-		return new ServiceState("shop", List.copyOf(this.instances.values()), timeline, this.now)
-			.finding((instance) -> this.faults.get(instance.id()));
+		assertThat(describe(service.find())).isEqualTo(expected);
 	}
 
 	private static @Nullable String describe(@Nullable ServiceFinding finding) {
