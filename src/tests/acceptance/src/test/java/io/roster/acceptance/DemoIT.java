@@ -26,15 +26,19 @@ import tools.jackson.databind.JsonNode;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * The demo as a user starts it, on free ports in a temporary folder: what it shows works,
- * a member that is stopped and started is elected over, and no process stays behind,
- * whichever way it ends.
+ * The demo as a user starts it, on free ports in a temporary folder: the steps of the
+ * tutorial "First steps" work in their order, a member that is stopped and started is
+ * elected over, and no process stays behind, whichever way it ends.
  */
 @Tag("faults")
 @Tag("core")
 class DemoIT {
 
 	private static final int PROCESSES = 8;
+
+	private static final ConditionFactory SOON = Awaitility.await()
+		.atMost(Duration.ofSeconds(90))
+		.pollInterval(Duration.ofSeconds(1));
 
 	@TempDir
 	Path folder;
@@ -54,15 +58,23 @@ class DemoIT {
 				.atMost(Duration.ofSeconds(60))
 				.until(() -> Http.get(bikesvc).json().path("instances").size() == 2);
 			refuseThePageOfAnotherSite(demo);
-			rentUnderALockThatIsGivenBack(demo);
-			CompletableFuture<Http.Answer> late = rentWithAPauseThatIsLongerThanTheLease(demo);
-			CompletableFuture<Http.Answer> next = rentWhatThePausedOneHasLost(demo);
 			spreadRequestsEvenly(demo);
-			joinAndStopUnderLoad(demo);
-			findASickInstance(demo);
-			tryALane(demo);
-			Http.Answer rental = next.get(60, TimeUnit.SECONDS);
-			assertThat(rental.status()).as(rental.body()).isEqualTo(201);
+			InstalledCommand roster = new InstalledCommand(this.folder, demo.uri("registry-server", 0, ""));
+			int thirdPort = FreePorts.next();
+			addAndKillAnInstance(demo, roster, thirdPort);
+			CompletableFuture<Http.Answer> late;
+			try (RunningApplication third = startBikesvc(demo, thirdPort)) {
+				SOON.untilAsserted(() -> assertThat(roster.output("status")).contains("All is well."));
+				findASickInstance(demo, roster);
+				rentUnderALockThatIsGivenBack(demo);
+				late = rentWithAPauseThatIsLongerThanTheLease(demo);
+				Http.Answer rental = Http.post(demo.uri("demo-bikesvc", 1, "/bikes/2/rentals"),
+						"{\"rider\":\"ben\",\"wait\":\"30s\"}");
+				assertThat(rental.status()).as(rental.body()).isEqualTo(201);
+				changeThePrice(demo, roster);
+				tryALane(demo);
+				stopUnderLoad(demo, third);
+			}
 			ProcessHandle member = stopAndStartTheLeadingMember(demo);
 			Http.Answer refused = late.get(120, TimeUnit.SECONDS);
 			assertThat(refused.status()).as(refused.body()).isEqualTo(409);
@@ -122,11 +134,6 @@ class DemoIT {
 		return late;
 	}
 
-	private static CompletableFuture<Http.Answer> rentWhatThePausedOneHasLost(RunningDemo demo) {
-		return CompletableFuture.supplyAsync(() -> Http.post(demo.uri("demo-bikesvc", 1, "/bikes/2/rentals"),
-				"{\"rider\":\"ben\",\"wait\":\"30s\"}"));
-	}
-
 	private static void spreadRequestsEvenly(RunningDemo demo) {
 		Map<String, Integer> served = new TreeMap<>();
 		for (int i = 0; i < 100; i++) {
@@ -137,13 +144,29 @@ class DemoIT {
 		assertThat(served.values()).allSatisfy((count) -> assertThat(count).isBetween(45, 55));
 	}
 
-	/** Another instance comes and goes, and no request fails. */
-	private void joinAndStopUnderLoad(RunningDemo demo) {
-		try (Load load = Load.on(demo.uri("demo-consumer", 0, "/rides"), 4);
-				RunningApplication third = RunningApplication.launch("demo-bikesvc", FreePorts.next(), this.folder,
-						"spring.cloud.zookeeper.connect-string=" + demo.connectString())) {
+	private RunningApplication startBikesvc(RunningDemo demo, int port) {
+		return RunningApplication.launch("demo-bikesvc", port, this.folder,
+				"spring.cloud.zookeeper.connect-string=" + demo.connectString());
+	}
+
+	private void addAndKillAnInstance(RunningDemo demo, InstalledCommand roster, int port) {
+		try (RunningApplication third = startBikesvc(demo, port)) {
 			third.awaitReady();
 			awaitInstances(demo, 3);
+			third.kill();
+		}
+		for (int i = 0; i < 200; i++) {
+			assertThat(Http.get(demo.uri("demo-consumer", 0, "/rides")).status()).isEqualTo(200);
+		}
+		SOON.untilAsserted(() -> {
+			var status = roster.run("status");
+			assertThat(status.output()).contains("! bikesvc: 1 of 3 instances has died (session ended).");
+			assertThat(status.code()).as(status.output()).isOne();
+		});
+	}
+
+	private static void stopUnderLoad(RunningDemo demo, RunningApplication third) {
+		try (Load load = Load.on(demo.uri("demo-consumer", 0, "/rides"), 4)) {
 			load.awaitAnswers(200);
 			third.stop();
 			awaitInstances(demo, 2);
@@ -152,21 +175,31 @@ class DemoIT {
 		}
 	}
 
-	private void findASickInstance(RunningDemo demo) throws IOException, InterruptedException {
-		InstalledCommand roster = new InstalledCommand(this.folder, demo.uri("registry-server", 0, ""));
+	private static void changeThePrice(RunningDemo demo, InstalledCommand roster)
+			throws IOException, InterruptedException {
+		roster.output("config", "set", "bikesvc", "ride.price", "2.75");
+		SOON.untilAsserted(() -> {
+			for (int i = 0; i < 10; i++) {
+				JsonNode ride = Http.get(demo.uri("demo-consumer", 0, "/rides")).json();
+				assertThat(ride.path("price").asString()).isEqualTo("2.75");
+			}
+		});
+	}
+
+	private static void findASickInstance(RunningDemo demo, InstalledCommand roster)
+			throws IOException, InterruptedException {
 		URI load = demo.uri("demo-consumer", 0, "/load");
 		URI sickness = demo.uri("demo-bikesvc", 0, "/sickness");
-		ConditionFactory soon = Awaitility.await().atMost(Duration.ofSeconds(90)).pollInterval(Duration.ofSeconds(1));
 		assertThat(Http.put(load, "{\"perSecond\":20}").status()).isEqualTo(200);
 		assertThat(Http.put(sickness, "{\"sick\":true}").status()).isEqualTo(200);
 		String sick = sickness.getPort() + " is UP, but fails: status 500 since";
-		var status = soon.until(() -> roster.run("status"), (run) -> run.output().contains(sick));
+		var status = SOON.until(() -> roster.run("status"), (run) -> run.output().contains(sick));
 		assertThat(status.output()).contains("Ejected by 1 of 1 caller: demo-consumer.");
 		assertThat(status.code()).as(status.output()).isOne();
 		assertThat(roster.output("services", "bikesvc")).contains("status 500 since", "ejected by 1 of 1 caller",
 				"Called by: demo-consumer (1 instance, ejects an instance of this service)");
 		assertThat(Http.put(sickness, "{\"sick\":false}").status()).isEqualTo(200);
-		soon.untilAsserted(() -> assertThat(roster.output("status")).contains("All is well."));
+		SOON.untilAsserted(() -> assertThat(roster.output("status")).contains("All is well."));
 		assertThat(Http.put(load, "{\"perSecond\":0}").status()).isEqualTo(200);
 	}
 
