@@ -76,6 +76,20 @@ class FlappingAlertsIT {
 	}
 
 	@Test
+	void twoSlowRestartsWithinTheWindowRaiseAnAlert() throws Exception {
+		Situation.passing(UP, seconds(90, DOWN), seconds(300, UP), seconds(90, DOWN))
+			.assertFiresThroughout("RosterServiceDown", ofSeconds(585), ofSeconds(600));
+	}
+
+	@Test
+	void aSlowRollingRestartWithoutADrainRaisesAnAlert() throws Exception {
+		Situation
+			.passing(UP, seconds(120, DEGRADED), seconds(60, UP), seconds(120, DEGRADED), seconds(60, UP),
+					seconds(120, DEGRADED))
+			.assertFiresThroughout("RosterServiceDegraded", ofMinutes(8), ofMinutes(9));
+	}
+
+	@Test
 	void aSlowRollingUpgradeOfTheMembersRaisesNoAlert() throws Exception {
 		Scrape all = MemberAlertsIT.healthy();
 		Situation
