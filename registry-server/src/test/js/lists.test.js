@@ -103,13 +103,10 @@ test('a chosen value that no instance has can still be removed', () => {
 });
 
 test('hosts with problems come first, then drained ones, and then all others by their numbers', () => {
-  sendActivity(
-    lost('bikes', { '10.0.1.1:8080': 1, '10.0.0.9:8080': 1 }),
-    lost('pay', { '10.0.0.1:8080': 1 }, { cause: 'CLOSED' }),
-    lost('shop', { '10.0.0.2:8080': 1 }, { at: ago(2 * HOUR) }),
-  );
+  const left = (service, address, cause) => ({ service, address, port: 8080, change: 'LEFT', cause, at: ago(HOUR / 2) });
+  const departures = [left('bikes', '10.0.1.1', 'EXPIRED'), left('pay', '10.0.0.1', 'CLOSED')];
   const hosts = [host('10.0.0.10'), host('10.0.0.9'), host('10.0.0.20', { status: 'DRAINED', up: 0 }), host('10.0.0.30', { up: 1 })];
-  const page = draw(renderHostList(hosts, {}));
+  const page = draw(renderHostList(hosts, {}, departures));
   assert.deepEqual(textsOf(page, 'tbody code'), ['10.0.1.1', '10.0.0.30', '10.0.0.20', '10.0.0.9', '10.0.0.10', '10.0.0.1']);
   assert.deepEqual(textsOf(page, '[role=status]'), ['6 hosts, 2 with problems, 1 drained']);
 });

@@ -87,9 +87,9 @@ export function formatFullTime(at) {
   }).format(new Date(at));
 }
 
-/** Formats a time range to the minute. Includes the date unless both times are today. */
-export function formatRange(from, to) {
-  return dateTimeFormatFor('short', from, to).formatRange(from, to);
+/** Formats a time range, by default to the minute. Includes the date unless both are today. */
+export function formatRange(from, to, timeStyle = 'short') {
+  return dateTimeFormatFor(timeStyle, from, to).formatRange(from, to);
 }
 
 /**

@@ -32,22 +32,22 @@ addMessages({
     'story.away': 'Member {leader}, the leader until then, stopped answering at {at}.',
     'story.back': 'It has been answering again since {at}.',
     'story.stillaway': 'It still does not answer.',
-    'story.noaway': 'Member {leader} was the leader until then. Roster saw no failure: the ' +
-      'member was restarted within seconds, or lost its connection to the other members.',
+    'story.noaway': 'Member {leader} was the leader until then. Roster has no record that it ' +
+      'stopped answering. It may have been restarted, or lost its connection to the other members.',
     'story.happened': 'What happened to the ensemble',
   },
   zh: {
     'story.away': '此前的 Leader（成员 {leader}）在 {at} 停止响应。',
     'story.back': '它在 {at} 恢复响应。',
     'story.stillaway': '它仍未恢复响应。',
-    'story.noaway': '此前由成员 {leader} 担任 Leader。没有观测到它的故障：它可能在几秒内重启，' +
+    'story.noaway': '此前由成员 {leader} 担任 Leader。没有观测到它的故障：它可能已重启，' +
       '或与其他成员断开了连接。',
     'story.happened': '集群事件',
   },
 });
 
 /**
- * How long after, or before, the leader's failure an election may be noticed and still be
+ * How long after the leader's return, or before its failure, an election may be noticed and still be
  * attributed to that failure.
  */
 const MAX_ELECTION_LAG_MS = 120_000;
@@ -62,6 +62,8 @@ const TABS = ['members', 'elections', 'simulator', 'configuration'];
 let ensemble = null;
 let elections = null;
 let configuration = null;
+/** The roles that the members had when their settings were requested. */
+let rolesOfSettings = null;
 /** The path and the error of the last failed request: {where, failure}. */
 let error = null;
 let lastStreamedAt = 0;
@@ -79,18 +81,18 @@ async function load(path, onLoaded) {
   redraw();
 }
 
-/** Loads the settings, retrying until they arrive or the user leaves their tab. */
-async function loadSettings() {
-  await load('ensemble/configuration', (body) => {
+const currentRoles = () => String(ensemble?.members.map(({ role }) => role));
+
+function loadSettings() {
+  rolesOfSettings = currentRoles();
+  load('ensemble/configuration', (body) => {
     configuration = body;
   });
-  if (
-    !configuration &&
-    state.route.view === 'ensemble' &&
-    state.route.parts[0] === 'configuration'
-  ) {
-    setTimeout(loadSettings, POLL_INTERVAL_MS);
-  }
+}
+
+/** A member reports its settings only while it has a role. */
+function areSettingsOutdated() {
+  return rolesOfSettings !== currentRoles() || error?.where === 'ensemble/configuration';
 }
 
 export function enter(route) {
@@ -100,6 +102,9 @@ export function enter(route) {
     const hasRecentEvent = Date.now() - lastStreamedAt < 5 * POLL_INTERVAL_MS;
     if (!hasRecentEvent || state.connection.status !== 'live') {
       loadEnsemble();
+    }
+    if (state.route.parts[0] === 'configuration' && areSettingsOutdated()) {
+      loadSettings();
     }
   }, POLL_INTERVAL_MS);
   if (route.parts[0] === 'configuration') {
@@ -186,12 +191,15 @@ function describeObservers(observers) {
 function renderCause({ before, winner, at }) {
   const { leader } = before;
   const noticed = Date.parse(at);
+  const previous = elections.elections.find(({ epoch }) => epoch === before.epoch);
+  const ledSince = previous ? Date.parse(previous.at) : 0;
   const outage = liveData.activity.find(
     (entry) =>
       entry.change === 'AWAY' &&
       entry.subject[0] === String(leader) &&
+      entry.at > ledSince &&
       entry.at < noticed + MAX_ELECTION_LEAD_MS &&
-      entry.at > noticed - MAX_ELECTION_LAG_MS,
+      (findRecovery(entry)?.at ?? Infinity) > noticed - MAX_ELECTION_LAG_MS,
   );
   const recovery = outage && findRecovery(outage);
   if (outage) {
@@ -318,7 +326,7 @@ function renderTab(route) {
     return renderAllElections(route.parts);
   }
   if (tab === 'configuration') {
-    return renderSettings(configuration);
+    return renderSettings(configuration, ensemble?.members ?? []);
   }
   return renderMembers();
 }

@@ -117,25 +117,26 @@ function renderServer(server) {
   </li>`;
 }
 
-export function renderSettings({ parameters, servers, warnings }) {
+export function renderSettings({ parameters, servers, warnings }, members) {
   const mainParameters = parameters.filter((parameter) => parameter.main);
   const otherParameters = parameters.filter((parameter) => !parameter.main);
   return html`${renderWarningsCard(warnings)}
     ${renderParameters(t('settings.main'), mainParameters)}
     <section class="card">
       <h2>${t('settings.servers')}</h2>
-      ${renderServers(servers)}
+      ${renderServers(servers, members)}
     </section>
     ${renderParameters(t('settings.more'), otherParameters)}`;
 }
 
-function renderServers(servers) {
+function renderServers(servers, members) {
   if (servers.length) {
     return html`<ul class="servers">
       ${servers.map(renderServer)}
     </ul>`;
   }
-  return html`<p class="soft">${t('settings.alone')}</p>`;
+  const isAlone = members.length === 1 && members[0].role === 'standalone';
+  return html`<p class="soft">${t(isAlone ? 'settings.alone' : 'settings.unknown')}</p>`;
 }
 
 function renderWarningsCard(warnings) {

@@ -10,7 +10,7 @@ import { findProblems, loadWarnings } from './attention.js';
 import { renderActivityChart, selectedPeriod } from './lanes.js';
 import { renderCallGraph } from '../calls/calls.js';
 import { isPlanned } from '../services/planned.js';
-import { renderActivityList, groupActivity, clipToPeriod } from '../shared/activity.js';
+import { renderActivityList, groupActivity } from '../shared/activity.js';
 import { membersInState, memberLabel, quorumKey, countVoters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 import '../shared/service-messages.js';
@@ -230,7 +230,7 @@ function filterActivity(query, searchText) {
   let entries = liveData.activity;
   if (query.from) {
     const { from, to } = selectedPeriod(query);
-    entries = entries.flatMap((entry) => clipToPeriod(entry, from, to));
+    entries = entries.filter(({ since, at }) => since < to && at >= from);
   }
   if (query.kind) {
     entries = entries.filter((entry) => entry.kind === query.kind);

@@ -1,76 +1,110 @@
 // What has happened to a service, or to one of its addresses: a chart of the last hour, and a list.
 
-import { html } from '../lib.js';
+import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { redraw } from '../store.js';
-import { endpointOf, liveData, parseLaneName } from '../model.js';
+import { endpointOf, parseLaneName } from '../model.js';
 import { renderServiceChart } from './bars.js';
 import { shareActivity } from './lanes.js';
+import { renderMoreButton, rowLimit } from './more.js';
 import { stepActivity } from '../config/step-activity.js';
-import { renderActivityList, toneOf } from '../shared/activity.js';
+import { renderActivityList, toEntries, toneOf } from '../shared/activity.js';
 import '../shared/service-messages.js';
 
-const MAX_ACTIVITY_ROWS = 50;
 const HOUR = 3_600_000;
+const RETRY_DELAY_MS = 2_000;
 
-/** The instance events of the selected service, oldest first. */
+/**
+ * The history of the selected service: its events, oldest first, their entries, which are missing
+ * until they are loaded, and the error of the last request.
+ */
 let history = { name: null, events: [] };
 
 const isRecent = ({ at }) => Date.now() - at < HOUR;
 
-/**
- * Loads the new events of a service, page by page. Stops if another service is selected meanwhile.
- */
+/** Loads the new events of a service. After a failure, the next drawing tries again. */
 export async function loadHistory(name) {
   if (history.name !== name) {
     history = { name, events: [] };
   }
   const target = history;
+  try {
+    await loadNewEvents(target);
+    const path = apiPath`changes?name=${name}&area=INSTANCE&limit=1000`;
+    const { changes } = await callApi('GET', path);
+    Object.assign(target, { entries: inOrder(toEntries(target.events, changes)), error: null });
+  } catch (error) {
+    target.error = error;
+    setTimeout(() => {
+      target.mayRetry = true;
+      redraw();
+    }, RETRY_DELAY_MS);
+  }
+  redraw();
+}
+
+/** Loads page by page. Stops if another service is selected meanwhile. */
+async function loadNewEvents(target) {
   for (let more = true; more && target === history; ) {
     const after = target.events.at(-1)?.revision ?? 0;
-    const page = await callApi(
-      'GET',
-      apiPath`events?service=${name}&after=${after}&limit=1000`,
-    ).catch(() => ({ events: [], more: false }));
+    const path = apiPath`events?service=${target.name}&after=${after}&limit=1000`;
+    const page = await callApi('GET', path);
     if ((target.events.at(-1)?.revision ?? 0) === after) {
       target.events.push(...page.events.map((event) => ({ ...event, at: Date.parse(event.at) })));
     }
     more = page.more;
-    redraw();
   }
+}
+
+/**
+ * Returns the entries newest first, with a time to sort by that keeps ZooKeeper's order. Joins and
+ * departures have the times of different clocks.
+ */
+function inOrder(entries) {
+  let order = 0;
+  return entries
+    .map((entry) => {
+      order = Math.max(order, entry.at);
+      return { ...entry, order };
+    })
+    .reverse();
 }
 
 /** Returns the entries about the instances, lanes and configuration of a service, newest first. */
 function activityOf(name) {
   const application = parseLaneName(name)?.service ?? name;
-  return [
-    ...(liveData.byService.get(name) ?? []),
-    ...shareActivity(application),
-    ...stepActivity(application, name),
-  ].sort((a, b) => b.at - a.at);
-}
-
-/** Restricts activity entries to one endpoint. Returns all entries if no endpoint is given. */
-function activityAt(entries, place) {
-  if (!place) {
-    return entries;
-  }
-  return entries
-    .filter(({ places }) => place in places)
-    .map((entry) => ({
-      ...entry,
-      count: entry.places[place],
-      places: { [place]: entry.places[place] },
-      placeCount: 1,
-    }));
+  const own = (history.name === name && history.entries) || [];
+  return [...own, ...shareActivity(application), ...stepActivity(application, name)].sort(
+    (a, b) => (b.order ?? b.at) - (a.order ?? a.at),
+  );
 }
 
 /** Returns the label of the tab: {count, tone}. Only the last hour counts. */
 export function summarizeEvents(name) {
+  if (!history.entries) {
+    return {};
+  }
   const entries = activityOf(name).filter(isRecent);
   const hasLoss = entries.some((entry) => entry.change === 'LEFT' && toneOf(entry) === 'bad');
   return { count: entries.length, tone: hasLoss ? 'warn' : '' };
+}
+
+function renderList(name, place) {
+  const { entries, error, mayRetry } = history;
+  if (mayRetry) {
+    history.mayRetry = false;
+    loadHistory(name);
+  }
+  const note = error
+    ? html`<p class="note warn">${t('activity.unread', { reason: error.message })}</p>`
+    : nothing;
+  if (!entries) {
+    return error ? note : html`<p class="soft reading">${t('activity.reading')}</p>`;
+  }
+  const found = activityOf(name).filter(({ places }) => !place || place in places);
+  return html`${note} ${renderActivityList(found.slice(0, rowLimit()))}
+  ${renderMoreButton(found.length)}`;
 }
 
 export function renderEvents(name, endpoints, place) {
@@ -83,7 +117,7 @@ export function renderEvents(name, endpoints, place) {
   );
   return html`<section class="card" aria-labelledby="happened">
       <h2 id="happened">${t('services.happened')}</h2>
-      ${renderActivityList(activityAt(activityOf(name), place).slice(0, MAX_ACTIVITY_ROWS))}
+      ${renderList(name, place)}
     </section>
     <section class="card" aria-label=${t('services.hour')}>
       <h2>${t('services.hour')}</h2>

@@ -1,12 +1,13 @@
-// The instances that have left a host, the status with which they would return, and the hosts that
-// all instances have left.
+// The events of a host, the instances that have left it, the status with which they would return,
+// and the hosts that all instances have left.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, formatTime, t } from '../i18n.js';
 import { link } from '../router.js';
 import { endpointOf, liveData } from '../model.js';
-import { toneOf } from '../shared/activity.js';
+import { renderActivityList, toEntries, toneOf } from '../shared/activity.js';
 import { renderAuthor } from '../shared/author.js';
+import { renderMoreButton, rowLimit } from './more.js';
 import { describeReason } from './reasons.js';
 import { normalizeHost } from './search.js';
 
@@ -18,7 +19,7 @@ addMessages({
     'host.left.status': 'Returns as',
     'host.left.absent': '{count} absent {count|instance keeps|instances keep} the status of an ' +
       'operator, and would get no requests after a start. “Send requests to host again” clears it.',
-    'host.left.more': 'Instances that left earlier are not shown.',
+    'host.left.more': 'Earlier events and departures are not shown.',
   },
   zh: {
     'host.left': '已离开此主机的实例',
@@ -27,45 +28,24 @@ addMessages({
     'host.left.status': '重新上线后的状态',
     'host.left.absent': '{count} 个已离线的实例仍保留操作员设置的状态，启动后不会接收请求。' +
       '“恢复主机流量”可清除该状态。',
-    'host.left.more': '更早下线的实例未显示。',
+    'host.left.more': '更早的事件和下线记录未显示。',
   },
 });
 
-const HOUR = 3_600_000;
-
 /**
  * Returns the hosts whose last instance left within the last hour, as a map from the host to the
- * activity entry of that departure.
- * @param listed the server's list of hosts
+ * event of that departure.
+ * @param departures the departures in the server's list of hosts
  */
-export function vanishedHosts(listed) {
-  const present = new Set(listed.map(({ host }) => normalizeHost(host)));
-  const departures = liveData.activity
-    .filter(({ change, at }) => change === 'LEFT' && Date.now() - at < HOUR)
-    .filter(({ kind, subject }) => kind === 'services' && !isImported(subject[0]));
-  const vanished = new Map();
-  for (const departure of departures) {
-    for (const host of hostsOf(departure)) {
-      if (!present.has(host) && !vanished.has(host)) {
-        vanished.set(host, departure);
-      }
-    }
-  }
-  return vanished;
+export function vanishedHosts(departures) {
+  const own = departures.filter(({ service }) => !isImported(service));
+  return new Map(own.map((event) => [normalizeHost(event.address), event]));
 }
 
 /** The list has no hosts of other registries, so they cannot vanish from it. */
 function isImported(service) {
   const instances = [...(liveData.services.get(service)?.values() ?? [])];
   return instances.length > 0 && instances.every(({ registeredBy }) => registeredBy === 'import');
-}
-
-/** The place of an instance without an address is its id, which has no port. */
-function hostsOf({ places }) {
-  const port = /:\d+$/;
-  return Object.keys(places)
-    .filter((place) => port.test(place))
-    .map((place) => normalizeHost(place.replace(port, '')));
 }
 
 const keyOf = (service, instance) => service + ' ' + endpointOf(instance).toLowerCase();
@@ -95,11 +75,21 @@ function departuresOf({ events, absent }, registered) {
 }
 
 /**
- * Renders what has left a host, or nothing.
+ * Renders what has left a host, and its events.
  * @param history the server's history of the host
  * @param registered the instances that are on the host now
  */
-export function renderDepartures(history, registered) {
+export function renderHostHistory(history, registered) {
+  const entries = toEntries(history.events.slice(0, rowLimit()), history.authors ?? []);
+  return html`${renderDepartures(history, registered)}
+    <section class="card" aria-labelledby="happened">
+      <h2 id="happened">${t('services.happened')}</h2>
+      ${renderActivityList(entries)} ${renderMoreButton(history.events.length)}
+      ${history.more ? html`<p class="soft">${t('host.left.more')}</p>` : nothing}
+    </section>`;
+}
+
+function renderDepartures(history, registered) {
   const rows = departuresOf(history, registered);
   if (rows.length === 0) {
     return nothing;
@@ -124,7 +114,6 @@ export function renderDepartures(history, registered) {
         </tbody>
       </table>
     </div>
-    ${history.more ? html`<p class="soft">${t('host.left.more')}</p>` : nothing}
   </section>`;
 }
 

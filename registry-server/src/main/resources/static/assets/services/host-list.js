@@ -1,7 +1,7 @@
 // The list of all hosts, which shows who has drained which of them, and which have just died.
 
 import { html, nothing, repeat } from '../lib.js';
-import { addMessages, formatRange, t } from '../i18n.js';
+import { addMessages, formatTime, t } from '../i18n.js';
 import { link, replaceRoute, withParameter } from '../router.js';
 import { redraw } from '../store.js';
 import { renderAuthor } from '../shared/author.js';
@@ -15,7 +15,7 @@ addMessages({
     'hosts.count': '{count} {count|host|hosts}',
     'hosts.count.troubled': ', {count} with problems',
     'hosts.count.drained': ', {count} drained',
-    'hosts.left': 'left at {range}',
+    'hosts.left': 'left at {at}',
     'hosts.none': 'No host was found.',
     'hosts.absent': '{count} absent',
     'hosts.by': 'Who and why',
@@ -33,7 +33,7 @@ addMessages({
     'hosts.count': '共 {count} 台主机',
     'hosts.count.troubled': '，{count} 台有问题',
     'hosts.count.drained': '，{count} 台已排空',
-    'hosts.left': '{range} 下线',
+    'hosts.left': '{at} 下线',
     'hosts.none': '没有找到主机。',
     'hosts.absent': '{count} 个已离线',
     'hosts.by': '操作员和原因',
@@ -75,9 +75,9 @@ function toVanishedRow([host, departure]) {
 const byStatus = (a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status);
 
 /** Renders the hosts from the server's list and those that have vanished, the troubled first. */
-export function renderHostList(hosts, query) {
+export function renderHostList(hosts, query, departures = []) {
   const text = (query.q ?? '').trim().toLowerCase();
-  const all = [...hosts.map(toRow), ...[...vanishedHosts(hosts)].map(toVanishedRow)];
+  const all = [...hosts.map(toRow), ...[...vanishedHosts(departures)].map(toVanishedRow)];
   const rows = sortByHost(all.filter((host) => matches(host, text))).sort(byStatus);
   const onInput = ({ target }) => {
     rowLimit = PAGE_SIZE;
@@ -153,8 +153,7 @@ function renderRow(row) {
   </tr>`;
 }
 
-/** An activity entry combines the departures of some minutes, so only their period is known. */
-const describeDeparture = ({ since, at }) => t('hosts.left', { range: formatRange(since, at) });
+const describeDeparture = ({ at }) => t('hosts.left', { at: formatTime(at) });
 
 function renderMoreButton() {
   const showMore = () => {

@@ -9,7 +9,7 @@ import { hasRole } from '../session.js';
 import { liveData } from '../model.js';
 import { renderDetailsSwitch } from './filters.js';
 import { askHostChange } from './host-drain.js';
-import { renderDepartures } from './host-history.js';
+import { renderHostHistory } from './host-history.js';
 import { renderHostList } from './host-list.js';
 import { renderInstanceTable, renderStatusHelp } from './instances.js';
 import { instancesOnHost, rowsOf } from './search.js';
@@ -94,8 +94,9 @@ export function view({ parts: [host], query }) {
 
 function renderListPage(query) {
   const reading = html`<p class="empty reading">${t('host.reading')}</p>`;
+  const answer = page?.answer;
   return html`<h1>${t('host.all')}</h1>
-    ${renderError()} ${page?.answer ? renderHostList(page.answer.hosts, query) : reading}`;
+    ${renderError()} ${answer ? renderHostList(answer.hosts, query, answer.departures) : reading}`;
 }
 
 function renderHostPage(host, query) {
@@ -110,7 +111,7 @@ function renderHostPage(host, query) {
       ${hasButtons ? renderButtons(host, rows, absentCount) : nothing}
     </div>
     ${renderError()} ${renderInstances(host, rows, query)}
-    ${history && liveData.loaded ? renderDepartures(history, instances) : nothing}`;
+    ${history && liveData.loaded ? renderHostHistory(history, instances) : nothing}`;
 }
 
 function renderError() {

@@ -1,8 +1,8 @@
-// The activity list. Each entry summarizes similar events.
+// The activity list. An entry is one event or, on the overview, a summary of similar events.
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, formatRange, formatDuration, t, formatTime } from '../i18n.js';
-import { displayLockName, findRecovery } from '../model.js';
+import { displayLockName, endpointOf, findRecovery } from '../model.js';
 import { link } from '../router.js';
 import { describeReason } from '../services/reasons.js';
 import { principalName } from './author.js';
@@ -22,8 +22,12 @@ addMessages({
     'activity.member': 'member {id}',
     'activity.back': 'back after {span}',
     'activity.away': 'not back yet',
-    'activity.leads': 'member {id} took over from member {before}',
-    'change.ELECTED': 'new leader',
+    'activity.leads': 'member {id} leads; member {before} led before',
+    'activity.again': 'member {id} leads again',
+    'activity.noticed': 'noticed at this time',
+    'activity.reading': 'Reading the events …',
+    'activity.unread': 'The events could not be read: {reason}',
+    'change.ELECTED': 'election',
     'change.AWAY': 'no answer',
     'change.BACK': 'answers again',
     'change.QUORUM_AWAY': 'no quorum',
@@ -53,7 +57,11 @@ addMessages({
     'activity.back': '历时 {span}，已恢复',
     'activity.away': '尚未恢复',
     'activity.leads': '成员 {id} 成为 Leader，此前为成员 {before}',
-    'change.ELECTED': '新 Leader',
+    'activity.again': '成员 {id} 再次成为 Leader',
+    'activity.noticed': '所示为发现的时间',
+    'activity.reading': '正在读取事件…',
+    'activity.unread': '无法读取事件：{reason}',
+    'change.ELECTED': '选举',
     'change.AWAY': '无响应',
     'change.BACK': '恢复响应',
     'change.QUORUM_AWAY': '失去法定人数',
@@ -147,7 +155,7 @@ function subjectName(entry) {
     return subject.join(' ');
   }
   if (change === 'ELECTED') {
-    return t('activity.leads', { id: value, before });
+    return t(value === before ? 'activity.again' : 'activity.leads', { id: value, before });
   }
   if (subject[0] === '0') {
     return t('view.ensemble');
@@ -207,6 +215,9 @@ function describeDetails({
     const prefix = change === 'UPDATED' ? 'status.' : 'cause.' + change + '.';
     parts.push(t(prefix + cause));
   }
+  if (cause === 'UNSEEN') {
+    parts.push(t('activity.noticed'));
+  }
   if (failure) {
     parts.push(describeReason(failure));
   }
@@ -219,15 +230,6 @@ function describeDetails({
     parts.push(reason);
   }
   return parts.join(' · ');
-}
-
-function renderGroupRow(entry) {
-  const { change, cause, principal, at } = entry;
-  return html`<li>
-    <time datetime=${new Date(at).toISOString()} title=${formatTime(at)}>${formatTime(at)}</time>
-    <span class="pill ${toneOf({ change, cause, principal })}">${t('change.' + change)}</span>
-    <span class="what">${change === 'UPDATED' ? renderHosts(entry) : renderServices(entry)}</span>
-  </li>`;
 }
 
 function renderServices({ change, cause, together }) {
@@ -262,22 +264,25 @@ function renderMoreLink(together) {
 }
 
 function renderRow(entry) {
-  const { kind, change, before, value, since } = entry;
   const at = entry.back?.at ?? entry.at;
-  if (entry.together) {
-    return renderGroupRow(entry);
-  }
-  const details = describeDetails(entry);
-  const when = at - since < MINUTE ? formatTime(since) : formatRange(since, at);
-  const separator = entry.placeCount > 1 && details ? '· ' : '';
+  const { since } = entry;
+  const when = at > since ? formatRange(since, at, 'medium') : formatTime(at);
   return html`<li>
     <time datetime=${new Date(at).toISOString()} title=${formatTime(at)}>${when}</time>
-    <span class="pill ${toneOf(entry)}">${t('change.' + change)}</span>
-    <span class="what"
-      ><a href=${subjectLink(entry)}>${subjectName(entry)}</a> ${renderPlaces(entry)}
-      ${renderValueChange(kind, before, value)} <small>${separator}${details}</small></span
-    >
+    <span class="pill ${toneOf(entry)}">${t('change.' + entry.change)}</span>
+    <span class="what">${renderWhat(entry)}</span>
   </li>`;
+}
+
+function renderWhat(entry) {
+  const { kind, change, before, value } = entry;
+  if (entry.together) {
+    return change === 'UPDATED' ? renderHosts(entry) : renderServices(entry);
+  }
+  const details = describeDetails(entry);
+  const separator = entry.placeCount > 1 && details ? '· ' : '';
+  return html`<a href=${subjectLink(entry)}>${subjectName(entry)}</a> ${renderPlaces(entry)}
+    ${renderValueChange(kind, before, value)} <small>${separator}${details}</small>`;
 }
 
 function renderValueChange(kind, before, value) {
@@ -313,7 +318,8 @@ export function groupActivity(all) {
     .filter((entry) => !absorbed.has(entry))
     .map((entry) => {
       if (groupsByFirst.has(entry)) {
-        return { ...entry, together: groupsByFirst.get(entry) };
+        const together = groupsByFirst.get(entry);
+        return { ...entry, together, since: Math.min(...together.map(({ since }) => since)) };
       }
       return entry;
     });
@@ -330,49 +336,34 @@ function isRoutine({ kind, cause, failure, count, placeCount }) {
 }
 
 /**
- * Returns an array with the part of an entry between two times, or an empty array if there is no
- * such part.
+ * Returns one entry for each event of the instances' history, in the same order.
+ * @param changes the operators' changes, which name the author of an event with their revision
  */
-export function clipToPeriod(entry, from, to) {
-  if (entry.since >= from && entry.at < to) {
-    return [entry];
-  }
-  const minutes = Object.entries(entry.minutes).filter(
-    ([minute]) => minute * MINUTE >= from && minute * MINUTE < to,
-  );
-  const count = minutes.reduce((sum, [, minuteCount]) => sum + minuteCount, 0);
-  const places = Object.fromEntries(Object.keys(entry.places).map((place) => [place, 1]));
-  if (count === 0) {
-    return [];
-  }
-  return [
-    {
-      ...entry,
-      count,
-      places,
-      minutes: Object.fromEntries(minutes),
-      since: Math.max(entry.since, from),
-      at: Math.min(entry.at, to),
-    },
-  ];
+export function toEntries(events, changes) {
+  const authors = new Map(changes.map((change) => [change.revision, change]));
+  return events.map((event) => ({
+    id: [event.revision, event.path, event.change].join(' '),
+    kind: 'services',
+    subject: [event.service],
+    change: event.change,
+    cause: event.change === 'UPDATED' ? event.status : event.cause,
+    failure: event.reason,
+    principal: authors.get(event.revision)?.by,
+    reason: authors.get(event.revision)?.reason,
+    count: 1,
+    since: new Date(event.at).getTime(),
+    at: new Date(event.at).getTime(),
+    places: { [endpointOf(event)]: 1 },
+    placeCount: 1,
+  }));
 }
 
-/**
- * Sorts ongoing entries first, and otherwise by their start, newest first. Sorting by the latest
- * event would make rows swap places, and could put an effect before its cause.
- */
-function sortForDisplay(entries) {
-  const isOngoing = ({ count, at }) => count > 1 && Date.now() - at < MINUTE;
-  const rank = (entry) => (isOngoing(entry) ? 0 : 1);
-  return entries.toSorted((a, b) => rank(a) - rank(b) || b.since - a.since);
-}
-
-/** Renders a list of activity entries, newest first. */
+/** Renders a list of activity entries, which must be sorted by their last event, newest first. */
 export function renderActivityList(entries) {
   if (entries.length === 0) {
     return html`<p class="soft">${t('activity.none')}</p>`;
   }
   return html`<ol class="events">
-    ${repeat(sortForDisplay(entries), ({ id }) => id, renderRow)}
+    ${repeat(entries, ({ id }) => id, renderRow)}
   </ol>`;
 }

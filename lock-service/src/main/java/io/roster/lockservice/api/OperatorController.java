@@ -1,7 +1,13 @@
 package io.roster.lockservice.api;
 
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.function.Predicate;
+
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.locks.AuditPage;
+import io.roster.locks.InvalidLockRequestException;
 import io.roster.locks.api.RequestText;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.swagger.v3.oas.annotations.Operation;
@@ -104,6 +110,8 @@ class OperatorController {
 	Object audit(
 			@Parameter(description = "Return only the records of this lock.",
 					example = "invoice-42") @RequestParam(required = false) @Nullable String lock,
+			@Parameter(description = "Return only the records that are at most this old.",
+					example = "1h") @RequestParam(required = false) @Nullable String within,
 			@Parameter(
 					description = "Return only the records after this revision. Use the revision of the last "
 							+ "record that you have read.",
@@ -115,7 +123,13 @@ class OperatorController {
 							required = false) @Nullable String limit) {
 		long revision = RequestText.parseNumber("after", after, -1, -1, Long.MAX_VALUE);
 		int maxResults = (int) RequestText.parseNumber("limit", limit, 100, 1, MAX_RECORDS);
-		return this.answers.respond(this.locks.audit(lock, revision, maxResults), ResponseEntity::<Object>ok);
+		Duration maxAge = RequestText.parseDuration("within", within, ChronoUnit.FOREVER.getDuration());
+		if (maxAge.isNegative()) {
+			throw new InvalidLockRequestException("within", "within must not be negative, but is '" + within + "'.");
+		}
+		Instant now = Instant.now();
+		Predicate<Instant> isRecent = (at) -> Duration.between(at, now).compareTo(maxAge) <= 0;
+		return this.answers.respond(this.locks.audit(lock, isRecent, revision, maxResults), ResponseEntity::<Object>ok);
 	}
 
 }

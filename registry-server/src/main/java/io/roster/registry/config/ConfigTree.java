@@ -115,6 +115,26 @@ public class ConfigTree {
 	}
 
 	/**
+	 * Registers a listener for each update of the {@link #latest} snapshot, for the
+	 * lifetime of this tree. The values and the history records of one step arrive in
+	 * several updates.
+	 * @param listener receives the names of the affected applications. It runs on
+	 * ZooKeeper's event thread and must not block
+	 */
+	public void onEachUpdate(Consumer<List<String>> listener) {
+		for (Mirror mirror : List.of(this.values, this.records)) {
+			String prefix = mirror.root() + "/";
+			mirror.subscribe((event) -> listener.accept(event.changes()
+				.stream()
+				.map((change) -> change.node().path())
+				.filter((path) -> path.startsWith(prefix))
+				.map((path) -> path.substring(prefix.length()).split("/", -1)[0])
+				.distinct()
+				.toList()));
+		}
+	}
+
+	/**
 	 * Returns the path of the znode below which the values are stored.
 	 */
 	public String root() {

@@ -63,8 +63,8 @@ class ActivityFeed implements ConsoleFeed {
 		history.subscribe((event) -> services.markOutdated());
 		monitor.onChange((view) -> ensemble.markOutdated());
 		monitor.onElection((election) -> ensemble.markOutdated());
-		tree.onChange((application) -> {
-			configActivity.markChanged(application);
+		tree.onEachUpdate((applications) -> {
+			applications.forEach(configActivity::markChanged);
 			config.markOutdated();
 		});
 	}

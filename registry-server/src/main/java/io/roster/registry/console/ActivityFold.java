@@ -44,7 +44,8 @@ public final class ActivityFold {
 	/**
 	 * Groups events into lines. The events of a line follow each other within ten
 	 * minutes, and have the same grouping key: kind, subject, change, cause, principal,
-	 * reason and failure.
+	 * reason and failure. An event without a place, such as an outage or a new value, has
+	 * a line of its own: it lasts until the next one, which a summary would hide.
 	 * @param events the events, in any order
 	 * @return the lines, newest first: the newest 500, or up to 5,000 if they belong to
 	 * the hour before the newest event
@@ -58,7 +59,8 @@ public final class ActivityFold {
 		for (ActivityEvent event : newestFirst) {
 			List<String> key = event.key();
 			Line line = openLines.get(key);
-			if (line != null && !event.at().isBefore(line.oldest.at().minus(MAX_GAP))) {
+			Duration maxGap = (event.place() != null) ? MAX_GAP : Duration.ZERO;
+			if (line != null && !event.at().isBefore(line.oldest.at().minus(maxGap))) {
 				line.add(event);
 			}
 			else if (lines.size() < maxLines(event.at(), newestFirst.get(0).at())) {

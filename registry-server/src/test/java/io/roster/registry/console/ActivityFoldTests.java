@@ -42,12 +42,22 @@ class ActivityFoldTests {
 	}
 
 	@Test
-	void aChangeBySomebodyElseIsAnotherLineAndSaysWhatWasThereBefore() {
+	void eachNewValueIsALineAndSaysWhatWasThereBefore() {
 		List<Activity> lines = ActivityFold
 			.fold(List.of(written("ann", null, "1", 0), written("ann", "1", "2", 1), written("ben", "2", "3", 2)));
-		assertThat(lines).extracting(Activity::principal).containsExactly("ben", "ann");
-		assertThat(lines).extracting(Activity::before).containsExactly("2", null);
-		assertThat(lines).extracting(Activity::value).containsExactly("3", "2");
+		assertThat(lines).extracting(Activity::principal).containsExactly("ben", "ann", "ann");
+		assertThat(lines).extracting(Activity::before).containsExactly("2", "1", null);
+		assertThat(lines).extracting(Activity::value).containsExactly("3", "2", "1");
+	}
+
+	@Test
+	void twoOutagesAreNotOne() {
+		List<ActivityEvent> events = IntStream.range(0, 4)
+			.mapToObj((minute) -> ActivityEvent.of("ensemble", "0", (minute % 2 == 0) ? "QUORUM_AWAY" : "QUORUM_BACK",
+					null, null, START.plus(Duration.ofMinutes(minute))))
+			.toList();
+		assertThat(ActivityFold.fold(events)).extracting(Activity::change)
+			.containsExactly("QUORUM_BACK", "QUORUM_AWAY", "QUORUM_BACK", "QUORUM_AWAY");
 	}
 
 	@Test

@@ -29,7 +29,7 @@ class ConfigActivityTests {
 	}, Clock.fixed(NOW, ZoneOffset.UTC));
 
 	@ParameterizedTest
-	@CsvSource({ "1, 601", "7200, 500" })
+	@CsvSource({ "1, 602", "7200, 500" })
 	void onlyTheChangedApplicationIsReadAndTheLinesAreThoseOfAFreshStart(int secondsAgo, int expectedLines) {
 		for (int i = 0; i < 600; i++) {
 			write("app" + i % 20, "key" + i, NOW.minusSeconds(secondsAgo + i));

@@ -7,6 +7,7 @@ import java.util.function.Predicate;
 
 import io.roster.http.stream.EventReader;
 import io.roster.registry.AbstractRegistryTests;
+import io.roster.registry.config.ConfigTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.JsonNode;
@@ -62,6 +63,19 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 		}
 		try (EventReader later = this.api.stream("/api/v1/console/stream")) {
 			awaitLine(later, "comes-and-goes", "LEFT", 2);
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void aLineIsCompletedWhenItsRecordArrivesAfterTheValue() throws Exception {
+		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
+			this.nodes.write("/config/late/price", "2");
+			assertThat(awaitLine(reader, "late", "WRITTEN", 1).has("principal")).isFalse();
+			String version = this.api.json("/api/v1/config/late/price/versions").findValue("version").asString();
+			this.nodes.write(ConfigTree.HISTORY_ROOT + "/late/price/v0000000000",
+					"{\"value\":\"2\",\"by\":\"ann\",\"version\":\"" + version + "\"}");
+			awaitTold(reader, "activity", (data) -> data.findValuesAsString("principal").contains("ann"));
 		}
 	}
 

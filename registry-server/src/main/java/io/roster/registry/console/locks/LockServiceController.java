@@ -57,12 +57,19 @@ class LockServiceController {
 	}
 
 	/**
-	 * Forwards a request for up to 1,000 audit records after the given revision.
+	 * Forwards a request for up to 1,000 audit records after the given revision, with its
+	 * filters.
 	 */
 	@GetMapping("/audit")
-	ResponseEntity<byte[]> audit(@RequestParam(defaultValue = "-1") String after, HttpServletRequest request) {
-		return forward("GET", "/audit?limit=1000&after=" + UriUtils.encode(after, StandardCharsets.UTF_8), null,
-				request);
+	ResponseEntity<byte[]> audit(@RequestParam(defaultValue = "-1") String after,
+			@RequestParam(required = false) @Nullable String lock,
+			@RequestParam(required = false) @Nullable String within, HttpServletRequest request) {
+		String query = parameter("after", after) + parameter("lock", lock) + parameter("within", within);
+		return forward("GET", "/audit?limit=1000" + query, null, request);
+	}
+
+	private static String parameter(String name, @Nullable String value) {
+		return (value != null) ? "&" + name + "=" + UriUtils.encode(value, StandardCharsets.UTF_8) : "";
 	}
 
 	/**

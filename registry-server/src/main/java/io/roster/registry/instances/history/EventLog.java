@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 import lombok.RequiredArgsConstructor;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded in-memory log of events, without duplicates and ordered by zxid. This class
@@ -111,16 +110,15 @@ final class EventLog {
 	 * later event has been discarded.
 	 * @param after the zxid after which the page starts
 	 * @param limit the number of events to return
-	 * @param service the service to filter by, or {@code null} for all services
+	 * @param isWanted selects the events
 	 * @return the oldest matching events
 	 */
-	synchronized EventsView findAfter(long after, int limit, @Nullable String service) {
+	synchronized EventsView findAfter(long after, int limit, Predicate<EventRecord> isWanted) {
 		List<HistoryEvent> events = new ArrayList<>();
 		boolean hasGap = after > 0 && this.lastDiscardedZxid > after;
 		long last = after;
 		for (EventRecord eventRecord : this.ordered) {
-			boolean matchesService = service == null || service.equals(eventRecord.service());
-			if (eventRecord.zxid() <= after || !matchesService) {
+			if (eventRecord.zxid() <= after || !isWanted.test(eventRecord)) {
 				continue;
 			}
 			if (events.size() >= limit && eventRecord.zxid() != last) {

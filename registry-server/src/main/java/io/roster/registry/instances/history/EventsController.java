@@ -1,7 +1,12 @@
 package io.roster.registry.instances.history;
 
+import java.time.Instant;
+import java.util.function.Predicate;
+
+import io.roster.discovery.lane.Lanes;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.problem.Within;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -28,8 +33,8 @@ class EventsController {
 
 	/**
 	 * Returns a page of the events after the given revision, oldest first and optionally
-	 * for one service. Responds with 400 for an invalid revision or limit, and with 503
-	 * if the history has not been loaded yet.
+	 * filtered. Responds with 400 for an invalid revision or limit, and with 503 if the
+	 * history has not been loaded yet.
 	 */
 	@Operation(summary = "List the history of instances",
 			description = "Returns which instances joined, changed and left, when, and why. The oldest event "
@@ -39,14 +44,21 @@ class EventsController {
 	EventsView events(
 			@Parameter(description = "Return only the events of this service.",
 					example = "bikesvc") @RequestParam(required = false) @Nullable String service,
+			@Parameter(description = "Return only the events of this service and of its lanes.",
+					example = "bikesvc") @RequestParam(required = false) @Nullable String name,
+			@Parameter(description = Within.DESCRIPTION,
+					example = "1h") @RequestParam(required = false) @Nullable String within,
 			@Parameter(description = "Return only the events after this revision. By default from the oldest "
 					+ "event on.", example = "0") @RequestParam(required = false) @Nullable String after,
 			@Parameter(description = "The maximum number of events, from 1 to 1000. 100 by default.",
 					example = "100") @RequestParam(required = false) @Nullable String limit) {
 		long revision = parseRevision(after);
 		int pageSize = parseLimit(limit);
+		Predicate<Instant> isRecent = Within.parse(within);
 		Problem.requireLoaded(this.history.isLoaded(), () -> null);
-		return this.history.findAfter(revision, pageSize, service);
+		return this.history.findAfter(revision, pageSize, (event) -> isRecent.test(event.at())
+				&& (service == null || service.equals(event.service()))
+				&& (name == null || name.equals(event.service()) || name.equals(Lanes.serviceOf(event.service()))));
 	}
 
 	private static long parseRevision(@Nullable String after) {

@@ -136,11 +136,11 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
-	 * Returns a page of the events after a revision, optionally for one service only. The
-	 * page also reports a gap if the revision is ahead of the ensemble.
+	 * Returns a page of the wanted events after a revision. The page also reports a gap
+	 * if the revision is ahead of the ensemble.
 	 */
-	EventsView findAfter(long revision, int limit, @Nullable String service) {
-		EventsView page = this.events.findAfter(revision, limit, service);
+	EventsView findAfter(long revision, int limit, Predicate<EventRecord> isWanted) {
+		EventsView page = this.events.findAfter(revision, limit, isWanted);
 		if (isAheadOfEnsemble(revision)) {
 			return new EventsView(page.events(), page.more(), true);
 		}

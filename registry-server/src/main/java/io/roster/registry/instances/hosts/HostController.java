@@ -1,6 +1,8 @@
 package io.roster.registry.instances.hosts;
 
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
@@ -9,6 +11,8 @@ import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.hosts.HostDrains.Change;
 import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.HostChangeId;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -46,11 +50,14 @@ class HostController {
 
 	private final HostDrains drains;
 
+	private final ChangeLog changes;
+
 	@Operation(summary = "List the hosts",
 			description = "Returns each address with registered or absent instances, and who has drained it.")
 	@GetMapping
 	HostsView hosts() {
-		return new HostsView(this.directory.stale(), this.hosts.summaries());
+		List<HostSummary> listed = this.hosts.summaries();
+		return new HostsView(this.directory.stale(), listed, this.hosts.departures(listed));
 	}
 
 	@Operation(summary = "List the instances of a host")
@@ -75,7 +82,16 @@ class HostController {
 		HostSurvey survey = this.hosts.survey(new Host(host));
 		List<HistoryEvent> events = this.hosts.events(survey, MAX_EVENTS + 1);
 		return new HostHistoryView(survey.host().name(), events.stream().limit(MAX_EVENTS).toList(),
-				events.size() > MAX_EVENTS, survey.absent().stream().map(AbsentInstanceView::of).toList());
+				events.size() > MAX_EVENTS, survey.absent().stream().map(AbsentInstanceView::of).toList(),
+				authorsOf(events));
+	}
+
+	private List<EventAuthor> authorsOf(List<HistoryEvent> events) {
+		Set<String> revisions = events.stream().map(HistoryEvent::revision).collect(Collectors.toSet());
+		return this.changes.latest()
+			.filter((change) -> change.area() == Area.INSTANCE && revisions.contains(change.revision()))
+			.map((change) -> new EventAuthor(change.revision(), change.by(), change.reason()))
+			.toList();
 	}
 
 	@Operation(summary = "Drain a host",
@@ -114,14 +130,22 @@ class HostController {
 	@Schema(name = "Hosts", description = "All hosts.")
 	record HostsView(@Schema(
 			description = "Whether the list may be out of date, because ZooKeeper is unreachable") boolean stale,
-			@Schema(description = "By address, as text") List<HostSummary> hosts) {
+			@Schema(description = "By address, as text") List<HostSummary> hosts,
+			@Schema(description = "The last departure of each other host that had an instance in the last hour") List<HistoryEvent> departures) {
 	}
 
 	@Schema(name = "HostHistory", description = "What ran on a host.")
 	record HostHistoryView(@Schema(description = "The address", example = "10.20.1.3") String host,
 			@Schema(description = "The latest first") List<HistoryEvent> events,
 			@Schema(description = "Whether older events were left out") boolean more,
-			@Schema(description = "By service and port") List<AbsentInstanceView> absent) {
+			@Schema(description = "By service and port") List<AbsentInstanceView> absent,
+			@Schema(description = "The operators who caused some of the events") List<EventAuthor> authors) {
+	}
+
+	@Schema(name = "EventAuthor", description = "The operator who caused the events of a revision.")
+	record EventAuthor(@Schema(description = "The revision of the events", example = "4294967320") String revision,
+			@Schema(description = "The principal", example = "ann") String by,
+			@Schema(description = "The reason. null if none was given", example = "new disk") @Nullable String reason) {
 	}
 
 	@Schema(name = "Host", description = "The instances of a host.")

@@ -1,5 +1,7 @@
 package io.roster.registry.instances.hosts;
 
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -126,6 +128,21 @@ class Hosts {
 		survey.instances().forEach((instance) -> addresses.add(Host.canonical(String.valueOf(instance.address()))));
 		survey.absent().forEach((instance) -> addresses.add(Host.canonical(instance.address())));
 		return this.history.recent(limit, (address) -> addresses.contains(Host.canonical(address)));
+	}
+
+	/**
+	 * Returns the last departure of each host that is not listed, if it was within the
+	 * last hour.
+	 */
+	List<HistoryEvent> departures(List<HostSummary> listed) {
+		Map<String, HistoryEvent> byHost = new TreeMap<>();
+		for (HistoryEvent event : this.history.since(Instant.now().minus(Duration.ofHours(1)))) {
+			if (event.change() == HistoryEvent.Change.LEFT && event.address() != null) {
+				byHost.put(Host.canonical(event.address()), event);
+			}
+		}
+		listed.forEach((summary) -> byHost.remove(Host.canonical(summary.host())));
+		return List.copyOf(byHost.values());
 	}
 
 	private List<ServiceCatalog.Entry> loadedServices() {

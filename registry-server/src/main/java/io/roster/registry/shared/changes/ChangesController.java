@@ -1,10 +1,14 @@
 package io.roster.registry.shared.changes;
 
+import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
 
 import io.roster.http.access.Role;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
+import io.roster.registry.shared.problem.Within;
 import io.roster.registry.shared.secrets.Maskable;
 import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.Operation;
@@ -45,18 +49,31 @@ class ChangesController {
 					example = "/servers/bikesvc0000000010") @RequestParam(required = false) @Nullable String path,
 			@Parameter(description = "Return only the changes of this area.") @RequestParam(
 					required = false) @Nullable Area area,
+			@Parameter(
+					description = "Return only the changes of this service, application, lane or znode, with those of its lanes and profiles.",
+					example = "bikesvc") @RequestParam(required = false) @Nullable String name,
+			@Parameter(description = Within.DESCRIPTION,
+					example = "1h") @RequestParam(required = false) @Nullable String within,
 			@Parameter(description = "The maximum number of changes, from 1 to 11000.") @RequestParam(
 					defaultValue = "100") int limit,
 			HttpServletRequest request) {
 		int maxResults = InvalidRequestException.checked("limit", limit, ChangeLog.MAX_RECORDS);
+		Predicate<Instant> isRecent = Within.parse(within);
 		boolean operator = request.isUserInRole(Role.OPERATOR.text());
 		this.log.requireLoaded();
 		return new ChangesView(this.log.latest()
 			.filter((change) -> operator || change.area() != Area.ZNODE)
 			.filter((change) -> path == null || path.equals(change.path()))
 			.filter((change) -> area == null || area == change.area())
+			.filter((change) -> name == null || belongsTo(change, name))
+			.filter((change) -> isRecent.test(change.at()))
 			.limit(maxResults)
 			.toList());
+	}
+
+	private static boolean belongsTo(ChangeView change, String name) {
+		String own = Objects.requireNonNullElse(change.name(), change.path());
+		return own.equals(name) || own.startsWith(name + "@") || own.startsWith(name + ",");
 	}
 
 	/**

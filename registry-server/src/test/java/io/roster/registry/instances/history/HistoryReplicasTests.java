@@ -279,11 +279,11 @@ class HistoryReplicasTests {
 		}
 
 		List<HistoryEvent> events() {
-			return this.history.findAfter(0, 1000, null).events();
+			return this.history.findAfter(0, 1000, (event) -> true).events();
 		}
 
 		boolean hasGapAfter(long revision) {
-			return this.history.findAfter(revision, 1000, null).gap();
+			return this.history.findAfter(revision, 1000, (event) -> true).gap();
 		}
 
 		List<String> told() {

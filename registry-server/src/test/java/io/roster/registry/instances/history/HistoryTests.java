@@ -54,6 +54,17 @@ class HistoryTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	void filtersByNameAndAge() throws Exception {
+		for (String service : List.of("asked", "asked@canary", "asked2")) {
+			this.nodes.add(service, 9001);
+		}
+		awaitEvents("asked2", "JOINED REGISTERED UP");
+		assertThat(this.api.json("/api/v1/events?name=asked&within=1h").findValuesAsString("service"))
+			.containsExactly("asked", "asked@canary");
+		assertThat(this.api.json("/api/v1/events?name=asked&within=1ms").get("events")).isEmpty();
+	}
+
+	@Test
 	@Tag("slow")
 	void explainsWhyARegistrationLeft() throws Exception {
 		String closed = register("closed", "30s");
@@ -105,7 +116,7 @@ class HistoryTests extends AbstractRegistryTests {
 
 	@ParameterizedTest
 	@CsvSource({ "after=x, after", "after=-1, after", "after=99999999999999999999, after", "limit=0, limit",
-			"limit=-1, limit", "limit=1001, limit", "limit=many, limit" })
+			"limit=-1, limit", "limit=1001, limit", "limit=many, limit", "within=soon, within", "within=-1s, within" })
 	void anInvalidQueryIsRejectedWithItsField(String query, String field) throws Exception {
 		HttpResponse<String> refused = this.api.get("/api/v1/events?" + query);
 		Problems.assertProblem(refused, 400, "invalid-request");

@@ -41,18 +41,11 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 
 	private static final String ZOOKEEPER = "ZooKeeper";
 
-	private static final String SHARE_PREFIX = "share of the lane: ";
-
-	/** The highest limit that servers of all releases accept for a list of changes. */
-	private static final int COMMON_LIMIT = 1_000;
-
 	/** The number of changes that the audit trail can keep. */
 	private static final int TRAIL_LIMIT = 11_000;
 
-	private static final List<String> AREAS = List.of("INSTANCE", "CONFIGURATION", "LANE", "ZNODE");
-
 	@Parameters(arity = "0..1", paramLabel = "NAME",
-			description = "Only the events of this service with its lanes, or of this application or lock.")
+			description = "Only the events of this service with its lanes and profiles, or of this application or lock.")
 	@Nullable String name;
 
 	@Option(names = "--host", paramLabel = "HOST",
@@ -62,6 +55,8 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 	@Option(names = "--since", paramLabel = "TIME", defaultValue = "1h", converter = DurationConverter.class,
 			description = "How far to look back, such as 1h30m. 1h by default.")
 	Duration since = Duration.ZERO;
+
+	private boolean areRevocationsMissing;
 
 	@Override
 	public Integer call() {
@@ -83,7 +78,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			print(events);
 		}
 		else if (!config.isStale() && !terminal().isJson) {
-			if (all.isEmpty() && this.name != null) {
+			if (this.name != null) {
 				requireKnown(api, applications, this.name);
 			}
 			terminal().print("Nothing happened in the last %s.".formatted(Terminal.formatDuration(this.since)));
@@ -100,7 +95,12 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		if (host != null) {
 			return readEvents(api, host);
 		}
-		return (this.name != null) ? readEvents(api, this.name) : readEvents(api);
+		return (this.name != null) ? readEvents(api, this.name, within()) : readEvents(api);
+	}
+
+	/** Returns the query parameter with which the server leaves out older events. */
+	private String within() {
+		return "&within=" + (this.since.toSeconds() + 1) + "s";
 	}
 
 	/**
@@ -114,7 +114,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			all.add(0, toInstanceEvent(InstanceEvent.of(event)));
 			addresses.add(event.getString("address").toLowerCase(Locale.ROOT));
 		}
-		for (JsonObject change : readChanges(api)) {
+		for (JsonObject change : readChanges(api, "&area=INSTANCE" + within())) {
 			String address = change.getString("endpoint", "").replaceFirst(":\\d+$", "");
 			if (addresses.contains(address.toLowerCase(Locale.ROOT))) {
 				all.add(toChangeEvent(change));
@@ -129,73 +129,97 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		return all;
 	}
 
-	private List<Event> readEvents(Api api, String name) {
-		List<Event> all = readEvents(api);
-		Set<String> lanes = new HashSet<>();
+	private List<Event> readEvents(Api api, String name, String within) {
+		String filter = Api.path("&name=%s", name) + within;
+		List<Event> all = readInstanceEvents(api, filter);
+		for (JsonObject change : readChanges(api, filter)) {
+			if (!change.getString("area").equals("LANE")) {
+				all.add(toChangeEvent(change));
+			}
+		}
+		if (name.equals(ZOOKEEPER)) {
+			all.addAll(readElections(api));
+		}
+		all.addAll(readRevocations(api, Api.path("&lock=%s", Locks.storedName(name)) + within));
+		// During an upgrade, a server may not know the filters yet.
+		all.removeIf((event) -> !event.belongsTo(name));
+		all.addAll(readShareChanges(api, name, all, within));
+		return all;
+	}
+
+	/**
+	 * Reads the changes of the lane with this name, and of the lanes that the service
+	 * has, or has had in its events.
+	 */
+	private List<Event> readShareChanges(Api api, String name, List<Event> events, String within) {
+		List<JsonObject> changes = readChanges(api, "&area=LANE" + within);
+		if (changes.isEmpty()) {
+			return List.of();
+		}
+		Set<String> lanes = new HashSet<>(Set.of(name));
 		for (JsonObject lane : LanesCommand.readLanesOf(api, name, terminal())) {
 			lanes.add(lane.getString("name"));
 		}
-		for (Event event : all) {
+		for (Event event : events) {
 			String lane = LanesCommand.laneOf(event.name(), name);
 			if (lane != null) {
 				lanes.add(lane);
 			}
 		}
-		List<Event> matching = new ArrayList<>();
-		for (Event event : all) {
-			boolean matchesName = event.hasName(name) || LanesCommand.laneOf(event.name(), name) != null;
-			boolean changesLaneShare = event.text().startsWith(SHARE_PREFIX) && lanes.contains(event.name());
-			if (matchesName || changesLaneShare) {
-				matching.add(event);
-			}
-		}
-		return List.copyOf(matching);
+		return changes.stream()
+			.map(EventsCommand::toChangeEvent)
+			.filter((event) -> lanes.contains(event.name()))
+			.toList();
 	}
 
 	private List<Event> readEvents(Api api) {
-		List<Event> all = new ArrayList<>();
-		for (InstanceEvent event : InstanceEvent.read(api, Instant.MIN)) {
-			all.add(toInstanceEvent(event));
-		}
-		for (JsonObject change : readChanges(api)) {
-			all.add(toChangeEvent(change));
-		}
-		for (JsonObject election : Api.entries(api.get("/ensemble/elections"), "elections")) {
-			all.add(toElectionEvent(election));
-		}
+		List<Event> all = readInstanceEvents(api, within());
+		readChanges(api, within()).forEach((change) -> all.add(toChangeEvent(change)));
+		all.addAll(readElections(api));
+		all.addAll(readRevocations(api, within()));
+		return all;
+	}
+
+	private static List<Event> readInstanceEvents(Api api, String filter) {
+		List<Event> events = new ArrayList<>();
+		api.readPages("/events?limit=1000&after=%s" + filter.replace("%", "%%"), "events",
+				(event) -> events.add(toInstanceEvent(InstanceEvent.of(event))));
+		return events;
+	}
+
+	private static List<JsonObject> readChanges(Api api, String filter) {
+		return Api.entries(api.get("/changes?limit=" + TRAIL_LIMIT + filter), "changes");
+	}
+
+	private static List<Event> readElections(Api api) {
+		return Api.entries(api.get("/ensemble/elections"), "elections")
+			.stream()
+			.map(EventsCommand::toElectionEvent)
+			.toList();
+	}
+
+	private List<Event> readRevocations(Api api, String filter) {
+		List<Event> events = new ArrayList<>();
 		try {
-			api.readPages(Api.AUDIT_TRAIL, "records", (entry) -> {
+			api.readPages(Api.AUDIT_TRAIL + filter.replace("%", "%%"), "records", (entry) -> {
 				if (List.of("REVOKED", "FORCED").contains(entry.getString("change"))) {
-					all.add(toRevocationEvent(entry));
+					events.add(toRevocationEvent(entry));
 				}
 			});
 		}
 		catch (Failure ex) {
 			// The other events require neither the operator role nor a lock service.
-			terminal().printError("revocations are not shown: " + ex.getMessage());
+			if (!this.areRevocationsMissing) {
+				terminal().printError("revocations are not shown: " + ex.getMessage());
+			}
+			this.areRevocationsMissing = true;
 		}
-		return all;
+		return events;
 	}
 
-	/**
-	 * A few large imports fill the first list. Each area is then read separately, so that
-	 * the imports do not hide the other changes.
-	 */
-	private static List<JsonObject> readChanges(Api api) {
-		List<JsonObject> latest = Api.entries(api.get("/changes?limit=" + COMMON_LIMIT), "changes");
-		if (latest.size() < COMMON_LIMIT) {
-			return latest;
-		}
-		List<JsonObject> all = new ArrayList<>();
-		for (String area : AREAS) {
-			all.addAll(Api.entries(api.get(Api.path("/changes?area=%s&limit=%s", area, TRAIL_LIMIT)), "changes"));
-		}
-		return all;
-	}
-
-	private static void requireKnown(Api api, JsonObject applications, String name) {
+	private void requireKnown(Api api, JsonObject applications, String name) {
 		if (!name.equals(ZOOKEEPER) && !Api.hasNamed(applications, "applications", name)
-				&& !Api.hasNamed(api.get("/services"), "services", name)) {
+				&& readEvents(api, name, "").isEmpty() && !Api.hasNamed(api.get("/services"), "services", name)) {
 			throw new Failure(Failure.REFUSED, "no service, application or event has the name " + name);
 		}
 	}
@@ -209,7 +233,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		String description = switch (change.getString("area")) {
 			case "CONFIGURATION" -> "%s: %s → %s".formatted(detail, change.getString("before", "(none)"),
 					change.getString("value", "(deleted)"));
-			case "LANE" -> SHARE_PREFIX + change.getString("before") + " → " + change.getString("value");
+			case "LANE" -> "share of the lane: " + change.getString("before") + " → " + change.getString("value");
 			case "ZNODE" -> change.getString("action").toLowerCase(Locale.ROOT);
 			default -> {
 				String instance = change.getString("endpoint", change.getString("path"));
@@ -243,8 +267,10 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 	}
 
 	private static Event toElectionEvent(JsonObject election) {
-		return new Event(Instant.parse(election.getString("at")), ZOOKEEPER, "member %d leads, before: member %d"
-			.formatted(election.getInt("winner"), election.getObject("before").getInt("leader")));
+		int winner = election.getInt("winner");
+		int before = election.getObject("before").getInt("leader");
+		String rest = (winner == before) ? " again" : ", before: member " + before;
+		return new Event(Instant.parse(election.getString("at")), ZOOKEEPER, "member " + winner + " leads" + rest);
 	}
 
 	private void print(List<Event> events) {
@@ -279,8 +305,11 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			return this.isOfLock ? Locks.displayName(this.name) : this.name;
 		}
 
-		boolean hasName(String wanted) {
-			return this.name.equals(this.isOfLock ? Locks.storedName(wanted) : wanted);
+		boolean belongsTo(String wanted) {
+			if (this.isOfLock) {
+				return this.name.equals(Locks.storedName(wanted));
+			}
+			return this.name.equals(wanted) || this.name.startsWith(wanted + "@") || this.name.startsWith(wanted + ",");
 		}
 
 		JsonObject json() {

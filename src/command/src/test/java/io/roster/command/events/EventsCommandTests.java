@@ -1,7 +1,7 @@
 package io.roster.command.events;
 
 import java.time.Instant;
-import java.util.Collections;
+import java.util.List;
 
 import com.grack.nanojson.JsonArray;
 import io.roster.command.Run;
@@ -18,6 +18,8 @@ class EventsCommandTests {
 
 	private static final String AUDIT = "GET /lock-service/audit?after=0";
 
+	private static final String HOUR = "&within=3601s";
+
 	@RegisterExtension
 	final StubServer server = new StubServer();
 
@@ -25,18 +27,38 @@ class EventsCommandTests {
 	void prepare() {
 		this.server.answer("GET /config", "{'applications':[{'name':'shop'}]}");
 		this.server.answer("GET /services", "{'services':[{'name':'maps'}]}");
-		this.server.answer("GET /changes?limit=1000", "{'changes':[]}");
-		this.server.answer("GET /events?limit=1000&after=0", "{'events':[]}");
+		answerChanges("{'changes':[]}");
+		answer("GET /events?limit=1000&after=0", "{'events':[]}");
 		this.server.answer("GET /ensemble/elections", "{'elections':[]}");
 		Instant at = Instant.now().minusSeconds(4_500);
-		this.server.answer(AUDIT, """
+		answer(AUDIT, """
 				{'more':true,'records':[{'revision':'1','at':'%s','change':'GRANTED','lock':'a','owner':'job'},
 				{'revision':'2','at':'%s','change':'REVOKED','lock':'a','owner':'job','by':'ann','reason':'hangs'}]}"""
 			.formatted(at, at));
-		this.server.answer("GET /lock-service/audit?after=2",
+		answer("GET /lock-service/audit?after=2",
 				"""
 						{'records':[{'revision':'3','at':'%s','change':'FORCED','lock':'b','node':'lock-1','state':'WAITING'}]}"""
 					.formatted(at));
+	}
+
+	/**
+	 * Gives the same answer whatever the filters are, as a server does that does not know
+	 * them.
+	 */
+	private void answer(String call, String json) {
+		for (String within : List.of("", HOUR, "&within=5401s", "&within=7201s", "&within=86399999999913601s")) {
+			this.server.answer(call + within, json);
+			this.server.answer(call + "&area=INSTANCE" + within, json);
+			for (String name : List.of("shop", "maps", "a", "ZooKeeper", "typo", "job%2Fdaily", "job%252Fdaily")) {
+				this.server.answer(call + "&name=" + name + within, json);
+				this.server.answer(call + "&lock=" + name + within, json);
+			}
+		}
+	}
+
+	private void answerChanges(String json) {
+		answer("GET /changes?limit=11000", json);
+		answer("GET /changes?limit=11000&area=LANE", json.contains("'LANE'") ? json : "{'changes':[]}");
 	}
 
 	@ParameterizedTest
@@ -54,7 +76,7 @@ class EventsCommandTests {
 		this.server.answer("GET /hosts/vm/history", """
 				{'events':[{'at':'AT','service':'maps','address':'VM','port':80,'change':'LEFT','cause':'EXPIRED'}]}"""
 			.replace("AT", at));
-		this.server.answer("GET /changes?limit=1000",
+		answerChanges(
 				"""
 						{'changes':[{'at':'AT','area':'INSTANCE','name':'maps','endpoint':'VM:80','detail':'DRAINING','by':'ann'},
 						{'at':'AT','area':'INSTANCE','name':'maps','endpoint':'vm2:80','detail':'DRAINING','by':'bob'}]}"""
@@ -75,7 +97,7 @@ class EventsCommandTests {
 				{'at':'AT','service':'maps','address':'vm','port':81,'change':'JOINED',
 				'reason':{'cause':'OWN_STATUS','detail':null}}]}"""
 			.replace("'AT'", "'" + Instant.now().minusSeconds(60) + "'");
-		this.server.answer("GET /events?limit=1000&after=0", events);
+		answer("GET /events?limit=1000&after=0", events);
 		this.server.answer("GET /hosts/vm/history", events);
 		assertThat(this.server.run("events").lines()).satisfiesExactly((head) -> assertThat(head).startsWith("WHEN"),
 				(line) -> assertThat(line)
@@ -100,12 +122,12 @@ class EventsCommandTests {
 	@Test
 	void aServiceHasTheEventsOfItsLanes() {
 		String at = Instant.now().minusSeconds(60).toString();
-		this.server.answer("GET /events?limit=1000&after=0", """
+		answer("GET /events?limit=1000&after=0", """
 				{'events':[{'at':'AT','service':'maps@gone','instance':'a','change':'JOINED'},
 				{'at':'AT','service':'maps2@other','instance':'b','change':'JOINED'},
 				{'at':'AT','service':'canary','instance':'c','change':'JOINED'}]}""".replace("AT", at));
 		this.server.answer("GET /lanes", "{'lanes':[{'name':'canary','instances':[{'name':'maps@canary'}]}]}");
-		this.server.answer("GET /changes?limit=1000", """
+		answerChanges("""
 				{'changes':[{'at':'AT','area':'LANE','name':'canary','before':'5%','value':'20%','by':'ann'},
 				{'at':'AT','area':'LANE','name':'gone','before':'1%','value':'0%','by':'ann'},
 				{'at':'AT','area':'LANE','name':'other','before':'0%','value':'1%','by':'ann'}]}""".replace("AT", at));
@@ -119,37 +141,39 @@ class EventsCommandTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "job/daily", "job%2Fdaily" })
 	void aLockHasItsSlashesInTheTextOnly(String name) throws Exception {
-		this.server.answer(AUDIT, "{'records':[{'at':'%s','change':'REVOKED','lock':'%s','owner':'ann'}]}"
-			.formatted(Instant.now(), "job%2Fdaily"));
+		answer(AUDIT, "{'records':[{'at':'%s','change':'REVOKED','lock':'%s','owner':'ann'}]}".formatted(Instant.now(),
+				"job%2Fdaily"));
 		assertThat(this.server.run("events", name).lines()).last().asString().endsWith("job/daily  holder ann revoked");
 		assertThat(this.server.run("events", name, "--json").json().getArray("events").getObject(0))
 			.containsEntry("name", "job%2Fdaily");
 	}
 
 	@Test
-	void largeImportsDoNotHideADrain() throws Exception {
-		String imports = answerWithLargeImports();
-		this.server.answer("GET /changes?area=CONFIGURATION&limit=11000", imports);
-		this.server.answer("GET /changes?area=LANE&limit=11000", "{'changes':[]}");
-		this.server.answer("GET /changes?area=ZNODE&limit=11000", "{'changes':[]}");
-		this.server.answer("GET /changes?area=INSTANCE&limit=11000", """
-				{'changes':[{'at':'%s','area':'INSTANCE','name':'maps','endpoint':'a:80','detail':'DRAINING',
-				'by':'ann','reason':'new disk'}]}""".formatted(Instant.now()));
-		assertThat(this.server.run("events", "maps").out()).contains("a:80 set to DRAINING, by ann (new disk)");
-		assertThat(this.server.run("events", "--json").json().getArray("events")).hasSize(1_001);
+	void aServiceHasTheChangesOfItsProfilesAndTheServerFiltersEachList() {
+		answerChanges("""
+				{'changes':[{'at':'AT','area':'CONFIGURATION','name':'shop,prod','detail':'a','value':'1','by':'ann'},
+				{'at':'AT','area':'CONFIGURATION','name':'shop2','detail':'a','value':'2','by':'ann'}]}"""
+			.replace("'AT'", "'" + Instant.now() + "'"));
+		assertThat(this.server.run("events", "shop").lines()).hasSize(2)
+			.last()
+			.asString()
+			.endsWith("shop,prod  a: (none) → 1, by ann");
+		assertThat(this.server.calls()).containsExactly("GET /config",
+				"GET /events?limit=1000&after=0&name=shop" + HOUR, "GET /changes?limit=11000&name=shop" + HOUR,
+				AUDIT + "&lock=shop" + HOUR, "GET /lock-service/audit?after=2&lock=shop" + HOUR,
+				"GET /changes?limit=11000&area=LANE" + HOUR);
 	}
 
-	private String answerWithLargeImports() {
-		String change = "{'at':'%s','area':'CONFIGURATION','name':'shop','detail':'a','value':'1','by':'ann'}"
-			.formatted(Instant.now());
-		String changes = "{'changes':[" + String.join(",", Collections.nCopies(1_000, change)) + "]}";
-		this.server.answer("GET /changes?limit=1000", changes);
-		return changes;
+	@Test
+	void aMemberThatIsElectedAgainIsNotItsOwnPredecessor() {
+		this.server.answer("GET /ensemble/elections",
+				"{'elections':[{'at':'%s','winner':2,'before':{'leader':2}}]}".formatted(Instant.now()));
+		assertThat(this.server.run("events", "ZooKeeper").lines()).last().asString().endsWith("member 2 leads again");
 	}
 
 	@Test
 	void missingRevocationsAreNamed() {
-		this.server.answer(AUDIT, 403, "{'detail':'Needs the role operator.'}");
+		this.server.answer(AUDIT + HOUR, 403, "{'detail':'Needs the role operator.'}");
 		this.server.run("events").assertFailed(0, "revocations are not shown", "operator");
 	}
 

@@ -17,6 +17,7 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 import io.roster.coordination.ReadableNames;
 import io.roster.coordination.thread.TaskThread;
@@ -209,13 +210,13 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 * @param stored the operator actions that were read from the ensemble
 	 * @param revisionBeforeRead the value of {@link #revision()} before that read. The
 	 * stored records are complete up to this revision
-	 * @param lock the lock to filter by, or {@code null} for all locks
+	 * @param isWanted selects the records
 	 * @param after the revision after which the page begins
 	 * @param limit the page size
 	 * @return the oldest matching records, in order of revision
 	 */
-	public AuditPage page(List<AuditRecord> stored, long revisionBeforeRead, @Nullable String lock, long after,
-			int limit) {
+	public AuditPage page(List<AuditRecord> stored, long revisionBeforeRead, Predicate<AuditRecord> isWanted,
+			long after, int limit) {
 		long completeRevision = Math.max(revisionBeforeRead,
 				stored.stream().mapToLong(AuditTrail::revision).max().orElse(-1));
 		// Operator actions go first, so that each precedes the grant that it caused.
@@ -226,10 +227,7 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 				all.add(record);
 			}
 		}
-		all.removeIf((record) -> revision(record) <= after);
-		if (lock != null) {
-			all.removeIf((record) -> !lock.equals(record.lock()));
-		}
+		all.removeIf((record) -> revision(record) <= after || !isWanted.test(record));
 		all.sort(Comparator.comparingLong(AuditTrail::revision));
 		int end = Math.min(limit, all.size());
 		while (end > 0 && end < all.size() && revision(all.get(end)) == revision(all.get(end - 1))) {

@@ -2,12 +2,14 @@ package io.roster.locks.replica;
 
 import java.time.Clock;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 import io.roster.coordination.Coordination;
@@ -20,6 +22,7 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.AcquireResult;
 import io.roster.locks.AuditPage;
+import io.roster.locks.AuditRecord;
 import io.roster.locks.Claim;
 import io.roster.locks.DeadlockList;
 import io.roster.locks.DeclareResult;
@@ -355,13 +358,29 @@ public final class ZooKeeperLocks implements Locks {
 	 * @return the oldest matching records
 	 */
 	public CompletableFuture<AuditPage> audit(@Nullable String lock, long after, int limit) {
+		return audit(lock, (at) -> true, after, limit);
+	}
+
+	/**
+	 * Reads a page of the audit trail like {@link #audit(String, long, int)}, but only
+	 * the records of some times.
+	 * @param lock the lock whose records to return, or {@code null} for all locks
+	 * @param isWantedTime tests the time of a record
+	 * @param after the revision after which the page begins
+	 * @param limit the maximum number of records
+	 * @return the oldest matching records
+	 */
+	public CompletableFuture<AuditPage> audit(@Nullable String lock, Predicate<Instant> isWantedTime, long after,
+			int limit) {
 		String name = (lock != null) ? LockNames.stored(lock) : null;
+		Predicate<AuditRecord> isWanted = (record) -> (name == null || name.equals(record.lock()))
+				&& isWantedTime.test(record.at());
 		return this.replica.callWithTimeout((call) -> {
 			long before = this.trail.revision();
 			CompletableFuture<?> unused = this.records.read()
 				.whenComplete((stored, failure) -> this.replica.executor.execute(() -> {
 					if (failure == null) {
-						call.complete(this.trail.page(stored, before, name, after, limit));
+						call.complete(this.trail.page(stored, before, isWanted, after, limit));
 					}
 					else if (failure.getCause() instanceof LocksUnavailableException reason) {
 						call.completeExceptionally(reason);

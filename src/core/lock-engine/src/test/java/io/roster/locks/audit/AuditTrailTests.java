@@ -41,7 +41,8 @@ class AuditTrailTests {
 			for (int i = 0; i < MORE_THAN_WAIT; i++) {
 				trail.accept(expired(i));
 			}
-			assertThat(trail.page(List.of(), trail.revision(), null, -1, MORE_THAN_WAIT).records()).hasSize(1_000);
+			assertThat(trail.page(List.of(), trail.revision(), (record) -> true, -1, MORE_THAN_WAIT).records())
+				.hasSize(1_000);
 			this.mayWrite.countDown();
 			Awaitility.await()
 				.atMost(Duration.ofSeconds(30))
@@ -60,7 +61,7 @@ class AuditTrailTests {
 			for (int i = 2; i < 1_100; i++) {
 				trail.accept(granted(i));
 			}
-			assertThat(trail.page(List.of(), trail.revision(), null, -1, 2_000).records()).hasSize(1_001)
+			assertThat(trail.page(List.of(), trail.revision(), (record) -> true, -1, 2_000).records()).hasSize(1_001)
 				.first()
 				.extracting(AuditRecord::change)
 				.isEqualTo(AuditRecord.Change.EXPIRED);

@@ -386,19 +386,20 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			console.go("services/once?tab=events");
 			console.signIn(KEY);
 			Locator lines = console.main().locator("ol.events li");
-			assertThat(lines).containsText(FEW_EVENTS + " instances");
+			assertThat(lines.filter(new Locator.FilterOptions().setHasText(":9926"))).hasCount(1);
 
 			console.page().evaluate(HIDE, true);
 			console.page().clock().fastForward("00:31");
 			IntStream.rangeClosed(9927, 9928).forEach(ConsoleIT::registerOnce);
 			console.page().evaluate(HIDE, false);
 			assertThat(lines.filter(new Locator.FilterOptions().setHasText("9928"))).hasCount(1);
-			assertThat(lines).hasCount(1);
+			assertThat(lines.filter(new Locator.FilterOptions().setHasText(":9926"))).hasCount(1);
 
 			balancer.redirect(server("/").getAuthority());
 			balancer.breakConnections();
-			assertThat(lines.filter(new Locator.FilterOptions().setHasText("8 instances"))).hasCount(1);
-			assertThat(lines).hasCount(1);
+			registerOnce(9929);
+			assertThat(lines.filter(new Locator.FilterOptions().setHasText(":9929"))).hasCount(1);
+			assertThat(lines.filter(new Locator.FilterOptions().setHasText(":9928"))).hasCount(1);
 		}
 		URI service = server("/api/v1/services/once");
 		Http.get(service)

@@ -110,8 +110,7 @@ class NightIT {
 			assertThat(console.main().locator("h1")).containsText("comes and goes");
 			assertThat(console.main().getByText(Pattern.compile("it left \\d+ times since"))).isVisible();
 			assertThat(console.main().locator("dl.bars dt a")).hasText("127.0.0.1:9793");
-			assertThat(console.main().locator("ol.events > li").filter(containing("times in"))).not()
-				.hasCount(0, new LocatorAssertions.HasCountOptions().setTimeout(LONG_WAIT));
+			assertThat(console.main().locator("ol.events > li").filter(containing("session ended")).nth(1)).isVisible();
 		}
 	}
 
@@ -137,17 +136,6 @@ class NightIT {
 			assertThat(unsteady.locator(".id a")).hasCount(1);
 			console.choose(console.row("127.0.0.1:9792"), "Take out of service");
 			assertThat(console.dialog()).containsText("It is the only instance of rentals that stays up.");
-		}
-	}
-
-	@Test
-	void ongoingEventsKeepTheirPositionDuringUpdates() {
-		try (ConsolePage console = open("services/" + Night.FLAPPING + "?tab=events")) {
-			Locator lines = console.main().locator("ol.events > li");
-			assertThat(lines).not().hasCount(0);
-			String first = lines.first().locator(".pill").textContent();
-			assertThat(lines.nth(1)).not().hasText(lines.nth(1).textContent());
-			assertThat(lines.first().locator(".pill")).hasText(first);
 		}
 	}
 

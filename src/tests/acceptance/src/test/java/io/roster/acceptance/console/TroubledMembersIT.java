@@ -2,8 +2,11 @@ package io.roster.acceptance.console;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 
+import com.microsoft.playwright.Locator;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.EmbeddedMember;
@@ -38,6 +41,28 @@ class TroubledMembersIT {
 			assertThat(console.main())
 				.containsText(ensemble.connectString(3) + " is down: it refuses connections. Read its log");
 		});
+	}
+
+	@Test
+	void eachOutageHasItsOwnLineAndTheSettingsFollowTheRecovery() {
+		withThreeMembers((ensemble, console) -> {
+			for (int outages = 1; outages <= 2; outages++) {
+				List<Integer> followers = ensemble.followerIds();
+				followers.forEach(ensemble::stop);
+				assertThat(console.main().locator("ol.events > li").filter(containing("no quorum"))).hasCount(outages);
+				assertThat(console.go("ensemble/configuration").main()).containsText("Unknown: no member has reported");
+				followers.forEach((id) -> ensemble.start(id, false));
+				assertThat(console.main().locator("ul.servers > li")).hasCount(3);
+				Locator lines = console.go("ensemble").main().locator("ol.events > li");
+				assertThat(lines.filter(containing("no quorum")).filter(containing("back after"))).hasCount(outages);
+				assertThat(lines.filter(containing("leads"))).hasCount(outages);
+			}
+			assertThat(console.main().getByText(Pattern.compile("member (\\d) leads; member \\1"))).hasCount(0);
+		});
+	}
+
+	private static Locator.FilterOptions containing(String text) {
+		return new Locator.FilterOptions().setHasText(text);
 	}
 
 	@Test
