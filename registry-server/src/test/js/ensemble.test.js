@@ -1,0 +1,33 @@
+import assert from 'node:assert/strict';
+import { beforeEach, test } from 'node:test';
+
+import * as ensemble from 'console/ensemble/ensemble.js';
+import { ago, HOUR, MINUTE } from './support/clock.js';
+import { activity, reset, sendActivity } from './support/events.js';
+import { draw, textsOf } from './support/page.js';
+
+beforeEach(reset);
+
+function election(epoch, leader, winner, age) {
+  const before = { epoch: epoch - 1, leader };
+  return { epoch, winner, before, at: ago(age), voters: 3, candidates: [], explained: false, why: '' };
+}
+
+const member = (id, change, age) => activity(String(id), change, {}, { kind: 'ensemble', count: 1, at: ago(age) });
+
+function storyOf(...elections) {
+  ensemble.onEvent('elections', { elections });
+  return textsOf(draw(ensemble.view({ parts: ['elections'] })), 'p').join(' ');
+}
+
+test('an election after a long outage is attributed to it', () => {
+  sendActivity(member(2, 'AWAY', 10 * MINUTE), member(2, 'BACK', MINUTE));
+  const story = storyOf(election(3, 2, 1, MINUTE), election(2, 3, 2, 11 * MINUTE));
+  assert.match(story, /Member 2, the leader until then, stopped answering/);
+});
+
+test('an outage from before a member led is not the cause of its replacement', () => {
+  sendActivity(member(2, 'AWAY', HOUR), member(2, 'BACK', 2 * MINUTE));
+  const story = storyOf(election(3, 2, 1, MINUTE), election(2, 3, 2, 2 * MINUTE));
+  assert.match(story, /Roster has no record that it stopped answering/);
+});
