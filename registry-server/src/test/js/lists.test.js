@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 
 import { closeGaps, findGaps, missingElements } from 'console/config/lists.js';
-import { endpointsOf } from 'console/model.js';
+import { applyEvent, endpointsOf } from 'console/model.js';
 import { parseRoute } from 'console/router.js';
 import { filterRows, renderFilters } from 'console/services/filters.js';
 import { renderHostList } from 'console/services/host-list.js';
@@ -33,7 +33,20 @@ function drawFilters(hash) {
   return draw(renderFilters(rows, filterRows(rows, state.route.query), state.route.query));
 }
 
+function sendFindings(...rows) {
+  const findings = rows.map(([kind, level, subject, values = {}]) => ({ kind, level, subject, arguments: values }));
+  applyEvent('findings', { findings, pending: false });
+}
+
 beforeEach(reset);
+
+test('a host has the colour of the finding that names it', () => {
+  const plain = { hosts: ['10.0.0.1'], reason: { cause: 'LEFT' } };
+  sendFindings(['down', 'CRITICAL', 'pay', { hosts: ['10.0.0.2'] }], ['reduced', 'NOTICE', 'plain', plain]);
+  const departures = ['10.0.0.1', '10.0.0.2'].map((address) => ({ service: 'a', address, change: 'LEFT', cause: 'EXPIRED', at: ago(0) }));
+  const pills = [...draw(renderHostList([], {}, departures)).querySelectorAll('tbody .pill')];
+  assert.deepEqual(pills.map((pill) => [pill.textContent, pill.className]), [['all instances lost', 'pill bad'], ['stopped or died', 'pill ']]);
+});
 
 test('services with problems come first, and those that stopped normally come last', () => {
   sendInstances(
@@ -46,6 +59,7 @@ test('services with problems come first, and those that stopped normally come la
     instance('without', '10.0.0.7', drained('kernel')),
   );
   sendActivity(lost('lost', { '10.0.0.8:8080': 1 }), lost('ended', { '10.0.0.9:8080': 1 }, { cause: 'CLOSED' }));
+  sendFindings(['down', 'CRITICAL', 'lost'], ['down', 'CRITICAL', 'without'], ['degraded', 'WARNING', 'weak']);
   const page = open('#/services')();
   assert.deepEqual(textsOf(page, 'tbody th'), ['lost', 'without', 'weak', 'planned', 'up-a', 'up-b', 'ended']);
   assert.deepEqual(textsOf(page, 'tbody .pill'), [
@@ -76,7 +90,7 @@ test('an instance must match all filters, and a chosen version must be equal', (
     instance('bikes', '10.0.0.2', { metadata: { zone: 'a', version: '2.10' }, status: 'DRAINING' }),
     instance('bikes', '10.0.0.3', { metadata: { zone: 'b', version: '2.1' } }),
   );
-  sendActivity(lost('bikes', { '10.0.0.4:8080': 3 }));
+  sendFindings(['flapping', 'WARNING', 'bikes', { place: '10.0.0.4:8080' }]);
   const found = (query) => placesOf(filterRows(endpointsOf('bikes'), query));
   assert.equal(found({}).length, 4);
   assert.deepEqual(found({ zone: 'a', version: '2.1' }), ['10.0.0.1:8080']);

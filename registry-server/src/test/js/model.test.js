@@ -5,7 +5,6 @@ import {
   applyEvent,
   endpointsByService,
   endpointsOf,
-  flappingEndpoints,
   instanceCountsByMinute,
   isNew,
   liveData,
@@ -95,26 +94,10 @@ test('a new stream keeps the old activity only until it sends its own', () => {
   assert.deepEqual(liveData.activity.map(({ subject }) => subject), [['pay']]);
 });
 
-test('an instance comes and goes after three losses, and is then listed while it is away', () => {
-  sendActivity(lost('bikes', { '10.0.0.1:8080': 3, '10.0.0.2:8080': 2 }));
+test('an instance that comes and goes is listed while it is away', () => {
+  const flapping = { kind: 'flapping', level: 'WARNING', subject: 'bikes', arguments: { place: '10.0.0.1:8080' } };
+  applyEvent('findings', { findings: [flapping], pending: false });
   assert.deepEqual(statesOf('bikes'), [['10.0.0.1:8080', 'FLAPPING', false]]);
-});
-
-test('normal stops and old losses do not mark an instance', () => {
-  sendActivity(
-    lost('bikes', { '10.0.0.1:8080': 5 }, { cause: 'CLOSED' }),
-    lost('bikes', { '10.0.0.2:8080': 5 }, { at: ago(11 * MINUTE) }),
-  );
-  assert.deepEqual(flappingEndpoints('bikes'), []);
-});
-
-test('an instance that came and went is up again after it has stayed', async () => {
-  sendActivity(lost('bikes', { '10.0.0.1:8080': 3 }, { since: ago(2 * MINUTE), at: ago(0) }));
-  sendInstances(instance('bikes', '10.0.0.1', { registeredAt: ago(0) }));
-  await advance(90 * SECOND);
-  assert.deepEqual(statesOf('bikes'), [['10.0.0.1:8080', 'FLAPPING', false]]);
-  await advance(MINUTE);
-  assert.deepEqual(statesOf('bikes'), [['10.0.0.1:8080', 'UP', true]]);
 });
 
 test('a service without instances stays for an hour, but not before the instances are known', async () => {

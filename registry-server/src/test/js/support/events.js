@@ -97,9 +97,3 @@ export function sendDeadlock(owners, locks) {
   const waits = owners.map((owner, i) => ({ owner, lock: locks[i], for: [owners.at(i - 1)] }));
   applyEvent('deadlocks', { revision: '1', deadlocks: [{ owners, locks, waits }] });
 }
-
-/** Sends a CallsView. */
-export function sendCalls(lists) {
-  const empty = { calls: [], failures: [], ejections: [], cutOff: [], unknown: 0, truncated: false, stale: false };
-  applyEvent('calls', { ...empty, ...lists });
-}

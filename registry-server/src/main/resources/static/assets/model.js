@@ -4,9 +4,8 @@
 const HOUR = 3_600_000;
 const MINUTE = 60_000;
 const HIGHLIGHT_MS = 8_000;
-/** An instance is flapping if it was lost this many times, most recently within the window. */
-const FLAPPING_THRESHOLD = 3;
-const FLAPPING_WINDOW_MS = 10 * MINUTE;
+/** How long the last known data of an instance that comes and goes is kept. */
+const DEPARTURE_MEMORY_MS = 10 * MINUTE;
 
 export const liveData = {
   /** Whether the server has loaded and sent the services. */
@@ -29,22 +28,15 @@ export const liveData = {
   deadlocks: [],
   /** The changes that operators have made, newest first. */
   changes: [],
-  /** The services that are down or partly down, the worst first. */
+  /** The server's findings, the worst first: {kind, level, subject, arguments, text, detail}. */
   findings: [],
-  /** Whether the findings are current. A server sends none until it has read its history. */
+  findingsBySubject: new Map(),
+  /** Whether the findings are current, and cover all parts. */
   knowsFindings: false,
-  /** The values and deletions that running instances refuse. */
-  refusals: { count: 0, properties: [] },
-  /** The applications whose instances have started without stored values. */
-  missed: { count: 0, applications: [] },
   /** The percentage of requests that each lane receives. */
   shares: new Map(),
-  /** Other data centres: {name, staleSince, services}. */
-  centres: [],
   /** The reserves of each service: {centre, staleSince, instances, inUse} per data centre. */
   reserves: new Map(),
-  /** The imports that the server cannot read: {url, service, reason}. */
-  failingImports: [],
   /**
    * The reports of callers. The maps are keyed by service, and hold its outgoing and incoming
    * calls, its failure, its ejections, and its cut-off instances.
@@ -97,15 +89,13 @@ const handlers = {
     }
     handlers.state(snapshot);
   },
-  findings({ findings }) {
-    liveData.findings = findings;
-    liveData.knowsFindings = true;
-  },
-  refusals(snapshot) {
-    liveData.refusals = snapshot;
-  },
-  missed(snapshot) {
-    liveData.missed = snapshot;
+  findings({ findings, pending }) {
+    // A new stream adds its findings part by part, which would make the lines flicker.
+    if (!pending || findings.length >= liveData.findings.length) {
+      liveData.findings = findings;
+      liveData.findingsBySubject = Map.groupBy(findings, ({ subject }) => subject);
+    }
+    liveData.knowsFindings = !pending;
   },
   shares(snapshot) {
     liveData.shares = new Map(Object.entries(snapshot));
@@ -124,9 +114,7 @@ const handlers = {
       truncated,
     };
   },
-  reserves({ centres, failingImports }) {
-    liveData.failingImports = failingImports;
-    liveData.centres = centres;
+  reserves({ centres }) {
     const reserves = centres.flatMap(({ name: centre, staleSince, services }) =>
       services.map((service) => ({ ...service, centre, staleSince })),
     );
@@ -153,7 +141,7 @@ const handlers = {
       liveData.services.delete(name);
     }
     evictOlderThan(arrivals, HIGHLIGHT_MS, (at) => at);
-    evictOlderThan(departures, FLAPPING_WINDOW_MS, ({ at }) => at);
+    evictOlderThan(departures, DEPARTURE_MEMORY_MS, ({ at }) => at);
   },
   activity({ changed, gone }) {
     gone.forEach((id) => activityById.delete(id));
@@ -285,34 +273,11 @@ export function isNew(id) {
 
 const isInLastHour = ({ at }) => Date.now() - at < HOUR;
 
-/**
- * Returns the endpoints of a service whose instances repeatedly leave and rejoin:
- * {place, count, since, cause}. An endpoint is stable again once its instance has stayed registered
- * for long enough.
- */
+/** Returns the endpoints of a service that come and go: {place, times, since, cause}. */
 export function flappingEndpoints(service) {
-  const endpoints = [];
-  for (const entry of liveData.byService.get(service) ?? []) {
-    const { change, cause, since, at } = entry;
-    const isRecentLoss =
-      change === 'LEFT' && cause !== 'CLOSED' && Date.now() - at < FLAPPING_WINDOW_MS;
-    if (!isRecentLoss) {
-      continue;
-    }
-    const stableAfterMs = Math.max(MINUTE, (3 * (at - since)) / entry.count);
-    for (const [place, count] of Object.entries(entry.places)) {
-      if (count >= FLAPPING_THRESHOLD && !isRegisteredLongerThan(service, place, stableAfterMs)) {
-        endpoints.push({ place, count, since, cause });
-      }
-    }
-  }
-  return endpoints;
-}
-
-function isRegisteredLongerThan(service, place, ms) {
-  return instancesOf(service)
-    .filter((instance) => endpointOf(instance) === place && !instance.suspect)
-    .some((instance) => Date.now() - Date.parse(instance.registeredAt) > ms);
+  return (liveData.findingsBySubject.get(service) ?? [])
+    .filter(({ kind }) => kind === 'flapping')
+    .map((finding) => finding.arguments);
 }
 
 function instancesOf(service) {

@@ -2,7 +2,6 @@
 
 import { html, nothing } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
-import { link } from '../router.js';
 import { parseLaneName, liveData } from '../model.js';
 import './messages.js';
 
@@ -29,7 +28,7 @@ const isSameEndpoint = (address, place) => address.replace(/[[\]]/g, '') === pla
 const formatAge = (since) => formatDuration(Date.now() - Date.parse(since));
 
 /** Joins the names up to the limit, and appends how many were omitted. */
-function joinNames(names, limit = 3, moreKey = 'attention.more') {
+export function joinNames(names, limit = 3, moreKey = 'attention.more') {
   const listed = names.slice(0, limit).join(t('list.and'));
   if (names.length > limit) {
     return listed + ' ' + t(moreKey, { count: names.length - limit });
@@ -45,7 +44,7 @@ function describeReason({ reason }) {
 }
 
 /** Returns the values for the text of a failure or an ejection. */
-function messageValues(report) {
+export function messageValues(report) {
   const isComplete = report.applications.length < MAX_APPLICATIONS;
   const more = isComplete ? 'attention.more' : 'calls.atleast';
   return {
@@ -96,49 +95,6 @@ export function renderFailureNote(service) {
     return nothing;
   }
   return html`<p class="note bad failure">${t('attention.failure', messageValues(failure))}</p>`;
-}
-
-/**
- * Returns the reported problems that need attention: {failures, sick, cutOff, failing, missing}.
- * Each item has the values for its message. Lanes never need attention.
- */
-export function callFindings() {
-  const outsideLanes = (byService) =>
-    [...byService].filter(([name]) => !parseLaneName(name)).flatMap(([, reports]) => reports);
-  const servicesWithCallState = (wanted) => {
-    const calls = outsideLanes(liveData.calls.to).filter(
-      ({ caller, state }) => state === wanted && !parseLaneName(caller),
-    );
-    return [...Map.groupBy(calls, ({ service }) => service)].map(([name, reports]) => {
-      const callers = joinNames(reports.map(({ caller }) => caller));
-      return { name, callers, note: callers, href: link('services', [name]) };
-    });
-  };
-  return {
-    failures: [...liveData.calls.failures.values()].map((report) => ({
-      ...messageValues(report),
-      name: report.service,
-      note: t('calls.share', report),
-      href: link('services', [report.service]),
-    })),
-    sick: outsideLanes(liveData.calls.ejections)
-      .filter(({ sick }) => sick)
-      .map((report) => ({
-        ...messageValues(report),
-        name: report.service + ' ' + report.address,
-        note: describeReason(report),
-        href: link('services', [report.service]),
-      })),
-    cutOff: outsideLanes(liveData.calls.cutOff).map(({ application, instance, since }) => ({
-      name: application + ' ' + instance,
-      span: formatAge(since),
-      href: link('services', [application]),
-    })),
-    failing: servicesWithCallState('FAILING').filter(
-      ({ name }) => !liveData.calls.failures.has(name),
-    ),
-    missing: servicesWithCallState('NO_INSTANCE'),
-  };
 }
 
 /** Renders what callers report about an instance, for display beside its status. */

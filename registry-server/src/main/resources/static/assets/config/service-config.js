@@ -91,10 +91,11 @@ export function onEvent(event) {
 /** Returns the label of the tab: {count, tone}. */
 export function summarize(service) {
   const application = applicationOf(service);
-  const hasRefusals = liveData.refusals.properties.some(
-    (property) => parseConfigName(property.application).application === application,
+  const hasRefusals = liveData.findings.some(
+    ({ kind, subject }) =>
+      kind === 'refused' && parseConfigName(subject).application === application,
   );
-  const tone = hasRefusals ? 'bad' : '';
+  const tone = hasRefusals ? 'warn' : '';
   if (!answer) {
     return { tone };
   }

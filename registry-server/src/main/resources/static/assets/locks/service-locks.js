@@ -7,7 +7,6 @@ import { link } from '../router.js';
 import { liveData } from '../model.js';
 import { renderDeadlock } from './deadlock.js';
 import { renderLocks, renderUnavailable } from './locks.js';
-import { locksWithLongWaits } from './long-waits.js';
 import { foundCount, foundLocks, isAnswered, matchedOwner, searchOwners } from './owners.js';
 import './messages.js';
 
@@ -92,7 +91,9 @@ export function summarize() {
   if (ownDeadlocks().length > 0) {
     return { count: own.size, tone: 'bad' };
   }
-  const hasLongWait = locksWithLongWaits().some(({ name }) => own.has(name));
+  const hasLongWait = liveData.findings.some(
+    (finding) => finding.kind === 'wait' && finding.arguments.locks.some((name) => own.has(name)),
+  );
   return { count: own.size, tone: hasLongWait ? 'warn' : '' };
 }
 

@@ -1,30 +1,19 @@
-// Finds the problems that need an operator's attention. Similar problems are combined into one
-// line.
+// Translates the server's findings into the lines of the overview. Similar findings are combined
+// into one line.
 
 import { callApi } from '../api.js';
 import { addMessages, formatDuration, t, formatTime } from '../i18n.js';
 import { link } from '../router.js';
 import { hasRole } from '../session.js';
 import { redraw } from '../store.js';
-import {
-  displayLockName,
-  flappingEndpoints,
-  parseLaneName,
-  liveData,
-  endpointsOf,
-  endpointsByService,
-  lanesByService,
-} from '../model.js';
-import { callFindings } from '../calls/reports.js';
-import { locksWithLongWaits, waited } from '../locks/long-waits.js';
-import { hostOf } from '../services/search.js';
-import { takenOutBy } from '../shared/author.js';
+import { displayLockName, liveData } from '../model.js';
+import { joinNames, messageValues } from '../calls/reports.js';
+import { principalName } from '../shared/author.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
-import { countVoters } from '../shared/members.js';
+import { TONES } from '../shared/findings.js';
 import { describeOpenAccess } from './access.js';
 import { describeLimit } from './limits.js';
-import { findingsOfLevel } from './service-findings.js';
-import { TONES } from './tones.js';
+import { describeService } from './service-findings.js';
 import '../shared/ensemble-messages.js';
 
 addMessages({
@@ -79,11 +68,10 @@ addMessages({
     'attention.import.many': '{count} imports from other registries fail:',
     'attention.source': '{service} from {url}',
     'attention.source.all': 'all services from {url}',
-    'attention.unreachable': 'The replica {replica} cannot reach {instances} ' +
-      '{instances|instance|instances} with a health check, such as {example}, although another ' +
-      'replica can. Check the routes, the firewall and the DNS of {replica}.',
   },
   zh: {
+    'attention.unloaded': '本服务器尚未从 ZooKeeper 读取数据，服务和锁的状态未知。',
+    'attention.unread': '部分状态未知：{text}',
     'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
     'attention.outage': '{from} 至 {to} 集群未达到法定人数。',
     'attention.even': 'ZooKeeper 有 {count} 个投票成员，容错能力与 {fewer} 个成员时相同。' +
@@ -126,52 +114,101 @@ addMessages({
     'attention.import.many': '{count} 项导入失败：',
     'attention.source': '{url} 的 {service}',
     'attention.source.all': '{url} 的所有服务',
-    'attention.unreachable': '副本 {replica} 的健康检查无法连接 {instances} 个实例（如 {example}），' +
-      '而其他副本可以连接。请检查 {replica} 的路由、防火墙和 DNS。',
+    'attention.unreachable': '副本 {name} 的健康检查无法连接 {instances} 个实例（如 {example}），' +
+      '而其他副本可以连接。请检查 {name} 的路由、防火墙和 DNS。',
   },
 });
 
 const HOUR = 3_600_000;
-/** The number of lock holders that get a line of their own. */
-const MAX_SEPARATE_HOLDERS = 3;
-/** The number of failing services that get a line of their own. */
-const MAX_SEPARATE_FAILURES = 3;
-/** The number of applications with missed values that get a line of their own. */
-const MAX_SEPARATE_APPLICATIONS = 3;
+/** The number of findings that get a line of their own, if their kind is listed apart. */
+const MAX_APART = 3;
 /** The number of items that a combined problem names. */
 const MAX_NAMED_ITEMS = 3;
+/** The page of the service and the card Locks show these kinds. */
+const SHOWN_ELSEWHERE = ['ejected', 'no-lock-service'];
 
-const KINDS_BY_URGENCY = Object.keys(TONES);
+const ofService = (values) => ({ view: 'services', values });
+const ofLocks = { view: 'locks', message: 'nolocks', values: () => ({ href: link('locks') }) };
+const withCallers = ({ callers }) => ({ callers: joinNames(callers), note: joinNames(callers) });
+
+/**
+ * How the overview shows each kind. The message 'attention.KIND' gets the arguments, the subject as
+ * {name}, and the result of values(). The link leads to the subject in the view, or to a page of the
+ * manual. A kind that is missing here or has no message keeps the server's sentence.
+ */
+const KINDS = {
+  ensemble: { view: 'ensemble', values: describeEnsemble },
+  even: { values: () => ({ href: link('ensemble', ['configuration']) }) },
+  stale: { view: 'ensemble' },
+  unloaded: { view: 'ensemble' },
+  down: { ...ofService(describeService), apart: true },
+  degraded: { ...ofService(describeService), apart: true },
+  reduced: ofService(describeService),
+  suspects: ofService(),
+  flapping: ofService(({ name, place, cause }) => ({
+    name: name + ' ' + place,
+    why: t('cause.LEFT.' + cause),
+    href: link('services', [name, place]),
+  })),
+  out: ofService(describeTakenOut),
+  host: { view: 'hosts' },
+  failure: {
+    ...ofService(({ report }) => ({ ...messageValues(report), note: t('calls.share', report) })),
+    apart: true,
+  },
+  sick: ofService(({ name, report }) => ({
+    ...messageValues(report),
+    name: name + ' ' + report.address,
+    note: messageValues(report).reason,
+  })),
+  cutoff: ofService(({ name, address, since }) => ({
+    name: name + ' ' + address,
+    span: formatDuration(Date.now() - Date.parse(since)),
+  })),
+  // No instance is marked for such a failure, so only the tab of the calls shows it.
+  failing: ofService((values) => ({
+    ...withCallers(values),
+    href: link('services', [values.name], { tab: 'calls' }),
+  })),
+  missing: ofService(withCallers),
+  reserve: ofService(({ centre }) => ({ note: centre })),
+  centre: ofService(() => ({ href: link('services') })),
+  share: ofService(() => ({ href: link('services') })),
+  import: ofService(({ name, url, reason }) => ({
+    name: t(name === '*' ? 'attention.source.all' : 'attention.source', { service: name, url }),
+    note: reason,
+    href: link('services', name === '*' ? [] : [name]),
+  })),
+  'locks-gone': ofLocks,
+  nolocks: ofLocks,
+  deadlock: {
+    view: 'locks',
+    values: ({ owners }) => ({ name: owners.join(t('list.and')), href: link('locks') }),
+  },
+  wait: { view: 'locks', values: describeWait, apart: true },
+  limit: {
+    manualPage: 'reference/capacity.md#limits-that-come-suddenly',
+    values: ({ usage }) => ({ text: describeLimit(usage) }),
+  },
+  unreachable: { manualPage: 'reference/http-api.md#health-checks' },
+  missed: { view: 'config', values: describeMissed, apart: true },
+  refused: {
+    view: 'config',
+    values: ({ name, key, deleted, reason }) => ({
+      name: t(deleted ? 'attention.deletion' : 'attention.value', { application: name, key }),
+      reason: reason ?? t('author.noreason'),
+    }),
+  },
+};
 
 /** The server's warnings about unprotected access, in English. Only operators may read them. */
 let accessWarnings = [];
 
-/** The limits of which 80% or more are in use. */
-let nearLimits = [];
-
-/** The replicas whose health checks cannot reach instances. */
-let unreachableChecks = [];
-
-/** Loads the warnings that the console's stream does not carry. */
-export function loadWarnings() {
-  refresh('operator', 'access', (access) => {
-    accessWarnings = access.findings?.filter(({ severity }) => severity === 'warning') ?? [];
-  });
-  refresh('viewer', 'ensemble/limits', (limits) => {
-    nearLimits = limits.usage ?? [];
-  });
-  refresh('viewer', 'checks', (checks) => {
-    unreachableChecks = checks.unreachable ?? [];
-  });
-}
-
-/**
- * Passes a resource to a function, or an empty object if the user lacks the role. Keeps the
- * previous warnings if the request fails.
- */
-async function refresh(role, path, store) {
+/** Loads the warnings that the stream lacks. Keeps the previous ones if the request fails. */
+export async function loadWarnings() {
   try {
-    store(hasRole(role) ? await callApi('GET', path) : {});
+    const { findings } = hasRole('operator') ? await callApi('GET', 'access') : { findings: [] };
+    accessWarnings = findings.filter(({ severity }) => severity === 'warning');
     redraw();
   } catch {
     // The state of the connection is shown elsewhere.
@@ -179,99 +216,119 @@ async function refresh(role, path, store) {
 }
 
 /**
- * Combines items of one kind into a single problem, which names the first items and links to their
- * list. Returns an array with that problem, or an empty array if there are no items. Each item has
- * a name, an href, and the values for its message.
- */
-function summarize(kind, items, listHref, count = items.length) {
-  if (items.length === 0) {
-    return [];
-  }
-  if (items.length === 1) {
-    return [{ kind, text: t('attention.' + kind, items[0]), href: items[0].href }];
-  }
-  const names = items
-    .slice(0, MAX_NAMED_ITEMS)
-    .map(({ name, note }) => (note ? `${name} (${note})` : name));
-  if (count > names.length) {
-    names.push(t('attention.more', { count: count - names.length }));
-  }
-  const text = t('attention.' + kind + '.many', { count }) + ' ' + names.join(t('list.and'));
-  return [{ kind, text, href: listHref }];
-}
-
-/**
  * Returns all problems, the most urgent first. A problem is {kind, tone, text}, with the href of a
  * view or the path of a manualPage. Planned work has no tone.
  */
 export function findProblems() {
-  const found = [
-    ...ensembleProblems(),
-    ...serviceProblems(),
-    ...takenOutProblems(),
-    ...callProblems(),
-    ...reserveProblems(),
-    ...shareProblems(),
-    ...importProblems(),
-    ...lockProblems(),
-    ...limitProblems(),
-    ...checkProblems(),
-    ...missedValueProblems(),
-    ...configurationProblems(),
-    ...accessProblems(),
-  ];
-  const kindOf = ({ kind }) => kind.split(' ')[0];
-  const rank = (problem) => KINDS_BY_URGENCY.indexOf(kindOf(problem));
-  return found
-    .map((problem) => ({ ...problem, tone: TONES[kindOf(problem)] }))
-    .sort((a, b) => rank(a) - rank(b));
-}
-
-/** Returns the problem of lanes that have a share of the requests, and no instance up. */
-function shareProblems() {
-  const served = [...lanesByService().values()]
-    .flat()
-    .filter(({ name }) => endpointsOf(name).some(({ up }) => up))
-    .map(({ lane }) => lane.toLowerCase());
-  const idle = [...liveData.shares]
-    .filter(([name, percent]) => liveData.loaded && percent > 0 && !served.includes(name))
-    .map(([name, percent]) => ({ name, percent, href: link('services') }));
-  return summarize('share', idle, link('services'));
-}
-
-/**
- * Returns the problem of refused values. Uses the server's count, because the server lists only the
- * first of many values.
- */
-function configurationProblems() {
-  const { count, properties } = liveData.refusals;
-  const items = properties.map((property) => ({
-    name: t(property.deleted ? 'attention.deletion' : 'attention.value', property),
-    instances: property.instances,
-    reason: property.reason ?? t('author.noreason'),
-    href: link('config', [property.application]),
-  }));
-  return summarize('refused', items, link('config'), count);
-}
-
-/** Returns the problems of instances that have started without stored values. */
-function missedValueProblems() {
-  const { count, applications } = liveData.missed;
-  const items = applications.map(({ name, instanceCount, instances, keyCount, keys }) => ({
-    name,
-    count: instanceCount,
-    instances:
-      instances.length > 0
-        ? abbreviate(instances, instanceCount)
-        : t('attention.missed.unnamed', { count: instanceCount }),
-    keys: abbreviate(keys, keyCount),
-    href: link('config', [name]),
-  }));
-  const others = items.slice(MAX_SEPARATE_APPLICATIONS);
+  const shown = liveData.findings.filter(({ kind }) => !SHOWN_ELSEWHERE.includes(kind));
+  const series = Map.groupBy(combineHosts(shown), ({ level, kind }) => level + kind);
+  const rank = ({ tone }) => Object.values(TONES).indexOf(tone);
   return [
-    ...items.slice(0, MAX_SEPARATE_APPLICATIONS).flatMap((item) => summarize('missed', [item])),
-    ...summarize('missed', others, link('config'), count - MAX_SEPARATE_APPLICATIONS),
+    ...[...series.values()].flatMap(describeSeries),
+    ...accessProblems(),
+    ...outageProblems(),
+  ].sort((a, b) => rank(a) - rank(b));
+}
+
+/** Returns the lines for the findings of one kind and level. */
+function describeSeries(findings) {
+  const { kind, level } = findings[0];
+  const { view, manualPage, apart, message = kind } = KINDS[kind] ?? {};
+  const key = 'attention.' + message;
+  const items = findings.map(toItem);
+  const toLine = (item, index) => ({
+    kind: [kind, level, index].join(' '),
+    tone: TONES[level],
+    text: t(key) === key ? item.text : t(key, item),
+    href: item.href,
+    manualPage,
+  });
+  // The server lists only the first findings of some kinds.
+  const total = items[0].total ?? items.length;
+  const separate = apart ? MAX_APART : 0;
+  if (total <= separate + 1 || t(key + '.many') === key + '.many') {
+    return items.map(toLine);
+  }
+  const count = total - separate;
+  const names = items
+    .slice(separate, separate + MAX_NAMED_ITEMS)
+    .map(({ name, note }) => (note ? `${name} (${note})` : name));
+  if (count > names.length) {
+    names.push(t('attention.more', { count: count - names.length }));
+  }
+  const text = t(key + '.many', { count }) + ' ' + names.join(t('list.and'));
+  return [
+    ...items.slice(0, separate).map(toLine),
+    { kind, tone: TONES[level], text, href: link(view) },
   ];
+}
+
+/** Returns the values for the message of a finding, with its link. */
+function toItem({ kind, level, subject, arguments: given, text, detail }) {
+  const { view, values } = KINDS[kind] ?? {};
+  const at = given.since && formatTime(given.since);
+  const item = {
+    ...given,
+    name: subject,
+    text: [at ? text.replace(given.since, at) : text, detail].filter(Boolean).join(' '),
+    at,
+    span: formatDuration(given.spanMs ?? 0),
+    href: view && link(view, subject ? [subject] : []),
+  };
+  return { ...item, ...values?.(item, level) };
+}
+
+/** Replaces the findings about the instances of a host that is taken out with one finding. */
+function combineHosts(findings) {
+  const hosts = Map.groupBy(findings, (finding) => finding.arguments.wholeHost);
+  const others = hosts.get(undefined) ?? [];
+  hosts.delete(undefined);
+  const combined = [...hosts].map(([subject, out]) => {
+    const settings = out.map((finding) => finding.arguments);
+    const reasons = new Set(settings.map(({ reason }) => reason ?? t('author.noreason')));
+    const why = [...reasons].join(t('list.and'));
+    const isDrained = settings.some(({ status }) => status === 'DRAINING');
+    const state = t(isDrained ? 'attention.host.drained' : 'attention.host.out');
+    return { ...out[0], kind: 'host', subject, arguments: { state, why, note: why } };
+  });
+  return [...others, ...combined];
+}
+
+function describeTakenOut({ name, address, status, by, reason, at }) {
+  return {
+    name: name + ' ' + address,
+    status: t('status.' + status),
+    at: at ?? '?',
+    by: principalName(by),
+    why: reason ?? t('author.noreason'),
+    note: reason,
+  };
+}
+
+function describeEnsemble(finding) {
+  const [{ detail, action }] = ensembleFindings({ findings: [finding] });
+  return { text: detail + ' ' + action, href: link('ensemble') };
+}
+
+function describeWait({ name, locks, span }) {
+  const lock = displayLockName(locks[0]);
+  const count = locks.length;
+  return {
+    name: name || t('place.unknown'),
+    count,
+    lock,
+    note: (count > 1 ? t('attention.locks', { count }) : lock) + t('list.and') + span,
+    href: count > 1 ? link('locks', [], name ? { q: name } : {}) : link('locks', [lock]),
+  };
+}
+
+function describeMissed({ application: { instanceCount: count, instances, keyCount, keys } }) {
+  const unnamed = t('attention.missed.unnamed', { count });
+  return {
+    count,
+    instances: instances.length > 0 ? abbreviate(instances, count) : unnamed,
+    keys: abbreviate(keys, keyCount),
+  };
 }
 
 /** Returns the first names as a list for a sentence, with the number of all others. */
@@ -282,282 +339,29 @@ function abbreviate(examples, count) {
   return more > 0 ? t('attention.missed.more', { names, more }) : names;
 }
 
-/** No instance is marked for such a failure, so only the tab of the calls shows it. */
-const withCallsTab = (item) => ({ ...item, href: link('services', [item.name], { tab: 'calls' }) });
-
-function callProblems() {
-  const { failures, sick, cutOff, failing, missing } = callFindings();
-  const listHref = link('services');
-  return [
-    ...failures
-      .slice(0, MAX_SEPARATE_FAILURES)
-      .flatMap((failure) => summarize('failure', [failure])),
-    ...summarize('failure', failures.slice(MAX_SEPARATE_FAILURES), listHref),
-    ...summarize('sick', sick, listHref),
-    ...summarize('cutoff', cutOff, listHref),
-    ...summarize('failing', failing.map(withCallsTab), listHref),
-    ...summarize('missing', missing, listHref),
-  ];
-}
-
-function importProblems() {
-  const items = liveData.failingImports.map((source) => {
-    const key = source.service === '*' ? 'attention.source.all' : 'attention.source';
-    const parts = source.service === '*' ? [] : [source.service];
-    return {
-      name: t(key, source),
-      reason: source.reason,
-      note: source.reason,
-      href: link('services', parts),
-    };
-  });
-  return summarize('import', items, link('services'));
-}
-
-function limitProblems() {
-  return nearLimits.map((usage) => ({
-    kind: ['limit', usage.limit, usage.subject, usage.principal].join(' '),
-    text: describeLimit(usage),
-    manualPage: 'reference/capacity.md#limits-that-come-suddenly',
-  }));
-}
-
-function checkProblems() {
-  return unreachableChecks.map((finding) => ({
-    kind: 'unreachable ' + finding.replica,
-    text: t('attention.unreachable', finding),
-    manualPage: 'reference/http-api.md#health-checks',
-  }));
-}
-
 function accessProblems() {
   if (!hasRole('operator')) {
     return [];
   }
   return accessWarnings.map((warning) => ({
     kind: 'open ' + warning.code,
+    tone: 'warn',
     text: describeOpenAccess(warning),
     manualPage: 'how-to/secure.md',
   }));
 }
 
-function ensembleProblems() {
-  const { stale, ageMs, at } = liveData.freshness;
-  const staleData = staleDataProblems(stale, ageMs, at);
-  if (!liveData.ensemble) {
-    return staleData;
-  }
-  const { members, quorum } = liveData.ensemble;
-  const { all } = countVoters(members);
+/** Repeats the event of a quorum that was lost within the last hour. */
+function outageProblems() {
   const ended = liveData.activity.find(
     (entry) => entry.change === 'QUORUM_BACK' && Date.now() - entry.at < HOUR,
   );
   const began =
     ended &&
     liveData.activity.find((entry) => entry.change === 'QUORUM_AWAY' && entry.since <= ended.at);
-  const found = ensembleFindings(liveData.ensemble).map(({ key, severity, detail, action }) => ({
-    kind: `ensemble-${severity} ${key}`,
-    text: detail + ' ' + action,
-    href: link('ensemble'),
-  }));
-  const problems = [...found, ...staleData];
-  if (quorum && began) {
-    const outage = {
-      from: formatTime(began.since),
-      to: formatTime(ended.at),
-      href: link('ensemble'),
-    };
-    problems.push(...summarize('outage', [outage]));
-  }
-  if (all > 0 && all % 2 === 0) {
-    const evenSize = { count: all, fewer: all - 1, href: link('ensemble', ['configuration']) };
-    problems.push(...summarize('even', [evenSize]));
-  }
-  return problems;
-}
-
-function staleDataProblems(stale, ageMs, at) {
-  if (!stale) {
+  if (!began || !liveData.ensemble?.quorum) {
     return [];
   }
-  return [
-    {
-      kind: 'stale',
-      text: t('attention.stale', { span: formatDuration(ageMs + Date.now() - at) }),
-      href: link('ensemble'),
-    },
-  ];
-}
-
-function lockProblems() {
-  if (liveData.locks === null) {
-    return [];
-  }
-  if (!liveData.locks.available) {
-    if (liveData.locks.trouble === 'none') {
-      return [];
-    }
-    return [
-      {
-        kind: liveData.locks.gone ? 'locks-gone' : 'nolocks',
-        text: t('attention.nolocks', { reason: liveData.locks.reason }),
-        href: link('locks'),
-      },
-    ];
-  }
-  const deadlocks = liveData.deadlocks.map(({ owners }) => ({
-    name: owners.join(t('list.and')),
-    href: link('locks'),
-  }));
-  return [
-    ...summarize('deadlock', deadlocks, link('locks')),
-    ...blockingHolders()
-      .slice(0, MAX_SEPARATE_HOLDERS)
-      .flatMap((holder) => summarize('wait', [holder])),
-    ...summarize('wait', blockingHolders().slice(MAX_SEPARATE_HOLDERS), link('locks')),
-  ];
-}
-
-/** Returns the holders that keep others waiting, longest wait first. */
-function blockingHolders() {
-  const blocked = locksWithLongWaits();
-  return [...Map.groupBy(blocked, ({ holder }) => holder)].map(([holder, queues]) => {
-    const lock = displayLockName(queues[0].name);
-    const longest = formatDuration(waited(queues[0]));
-    let subject = lock;
-    let href = link('locks', [lock]);
-    if (queues.length > 1) {
-      const query = holder ? { q: holder } : {};
-      subject = t('attention.locks', { count: queues.length });
-      href = link('locks', [], query);
-    }
-    return {
-      name: holder ?? t('place.unknown'),
-      count: queues.length,
-      lock,
-      span: longest,
-      note: subject + t('list.and') + longest,
-      href,
-    };
-  });
-}
-
-const describeCause = ({ cause }) => t('cause.LEFT.' + cause);
-
-/**
- * Returns the problems of instances that an operator has taken out, and that receive no requests
- * until they are put back. If that holds for all instances of a host, the host is one problem.
- */
-function takenOutProblems() {
-  const registered = [...endpointsByService()].flatMap(([service, endpoints]) =>
-    endpoints.filter((each) => each.registered).map((endpoint) => ({ service, endpoint })),
-  );
-  const isOut = ({ endpoint }) => takenOutBy(endpoint);
-  if (!registered.some(isOut)) {
-    return [];
-  }
-  const hosts = [];
-  const instances = [];
-  for (const [host, all] of Map.groupBy(registered, ({ endpoint }) => hostOf(endpoint.instance))) {
-    const out = all.filter(isOut);
-    if (host && out.length > 1 && !all.some(({ endpoint }) => endpoint.up)) {
-      hosts.push(describeHost(host, out));
-    } else {
-      instances.push(...out.map(describeTakenOutInstance));
-    }
-  }
-  return [
-    ...summarize('out', instances, link('services')),
-    ...summarize('host', hosts, link('hosts')),
-  ];
-}
-
-function describeHost(host, out) {
-  const authors = out.map(({ endpoint }) => takenOutBy(endpoint));
-  const reasons = [...new Set(authors.map(({ why }) => why))].join(t('list.and'));
-  const isDrained = out.some(({ endpoint }) => endpoint.instance.status === 'DRAINING');
-  return {
-    name: host,
-    state: t(isDrained ? 'attention.host.drained' : 'attention.host.out'),
-    why: reasons,
-    note: reasons,
-    href: link('hosts', [host]),
-  };
-}
-
-function describeTakenOutInstance({ service, endpoint }) {
-  const author = takenOutBy(endpoint);
-  return {
-    name: service + ' ' + endpoint.place,
-    ...author,
-    note: author.reason,
-    href: link('services', [service]),
-  };
-}
-
-function hasLostInstance(name) {
-  return liveData.byService.get(name)?.some(({ change }) => change === 'LEFT');
-}
-
-/**
- * Returns the problems of reserves that are in use or stale. A service that only runs in another
- * data centre needs no attention.
- */
-function reserveProblems() {
-  const isTroubled = (name) => hasLostInstance(name) || endpointsOf(name).some(({ up }) => !up);
-  const used = [...liveData.reserves.values()]
-    .flat()
-    .filter(({ name, inUse }) => inUse && isTroubled(name))
-    .map((reserve) => ({
-      ...reserve,
-      note: reserve.centre,
-      href: link('services', [reserve.name]),
-    }));
-  const stale = liveData.centres
-    .filter(({ staleSince }) => staleSince)
-    .map(({ name, staleSince }) => ({ name, at: formatTime(staleSince), href: link('services') }));
-  return [
-    ...summarize('reserve', used, link('services')),
-    ...summarize('centre', stale, link('services')),
-  ];
-}
-
-function serviceProblems() {
-  const listHref = link('services');
-  const listWorstApart = (kind, items) => [
-    ...items.slice(0, MAX_SEPARATE_FAILURES).flatMap((item) => summarize(kind, [item])),
-    ...summarize(kind, items.slice(MAX_SEPARATE_FAILURES), listHref),
-  ];
-  return [
-    ...listWorstApart('down', findingsOfLevel('CRITICAL')),
-    ...listWorstApart('degraded', findingsOfLevel('WARNING')),
-    ...summarize('reduced', findingsOfLevel('NOTICE'), listHref),
-    ...summarize('flapping', flappingInstances(), listHref),
-    ...summarize('suspects', servicesWithSuspects(), listHref),
-  ];
-}
-
-/** A single suspect is the last instance, so reporting that none is up is enough. */
-function servicesWithSuspects() {
-  return [...endpointsByService()]
-    .map(([name, endpoints]) => ({
-      name,
-      suspects: endpoints.filter(({ state }) => state === 'SUSPECT').length,
-      href: link('services', [name]),
-    }))
-    .filter(({ suspects }) => suspects > 1);
-}
-
-function flappingInstances() {
-  return [...liveData.byService.keys()]
-    .filter((name) => !parseLaneName(name))
-    .flatMap((name) =>
-      flappingEndpoints(name).map((endpoint) => ({
-        name: name + ' ' + endpoint.place,
-        times: endpoint.count,
-        at: formatTime(endpoint.since),
-        why: describeCause(endpoint),
-        href: link('services', [name, endpoint.place]),
-      })),
-    );
+  const text = t('attention.outage', { from: formatTime(began.since), to: formatTime(ended.at) });
+  return [{ kind: 'outage', tone: 'notice', text, href: link('ensemble') }];
 }

@@ -19,7 +19,7 @@ addMessages({
   en: {
     'overview.attention': 'What needs attention',
     'overview.well': 'Nothing needs attention.',
-    'overview.unjudged': 'Whether services are down is not known yet.',
+    'overview.unjudged': 'Whether anything needs attention is not known yet.',
     'overview.happened': 'What happened',
     'overview.all': 'All',
     'overview.filter': 'Show only',
@@ -56,7 +56,7 @@ addMessages({
   zh: {
     'overview.attention': '需要关注',
     'overview.well': '一切正常。',
-    'overview.unjudged': '尚不清楚是否有服务不可用。',
+    'overview.unjudged': '尚不清楚是否有需要关注的问题。',
     'overview.happened': '事件',
     'overview.all': '全部',
     'overview.filter': '只显示',
@@ -136,15 +136,15 @@ function renderServiceFigures() {
   const all = [...model.endpointsByService().values()];
   const instances = all.flat();
   const up = instances.filter((endpoint) => endpoint.up).length;
-  const lost = [...model.vanishedServices().values()].filter(
-    ({ cause }) => cause !== 'CLOSED',
-  ).length;
-  const down = lost + all.filter((endpoints) => !endpoints.some((endpoint) => endpoint.up)).length;
+  const outages = liveData.findings.filter(({ kind }) => kind === 'down');
+  const down = outages.length;
+  const lost = outages.filter(({ subject }) => model.endpointsOf(subject).length === 0).length;
   if (!liveData.loaded) {
     return html`<p class="soft">${t('overview.unknown')}</p>`;
   }
   const drained = instances.filter(isPlanned).length;
-  const upTone = up + drained < instances.length ? 'warn' : '';
+  const isDegraded = ({ kind }) => ['degraded', 'flapping'].includes(kind);
+  const upTone = liveData.findings.some(isDegraded) ? 'warn' : '';
   return html`<div class="figures">
     ${renderFigure(all.length + lost, t('overview.services', { count: all.length + lost }))}
     ${down > 0 ? renderFigure(down, t('overview.lost'), 'bad') : nothing}
@@ -217,7 +217,7 @@ function renderProblemLink({ href, manualPage }) {
     const count = parts.length > 0 ? 1 : 0;
     return html`<a href=${href}>${t('overview.link.' + target, { count })}</a>`;
   }
-  if (!manualUrl) {
+  if (!manualUrl || !manualPage) {
     return nothing;
   }
   return html`<a href="${manualUrl}/${manualPage}" target="_blank" rel="noreferrer"

@@ -1,8 +1,6 @@
 // Words the server's findings about services that are down or partly down.
 
 import { addMessages, formatTime, t } from '../i18n.js';
-import { liveData } from '../model.js';
-import { link } from '../router.js';
 import { translateFailure } from '../services/reasons.js';
 import '../shared/service-messages.js';
 
@@ -51,16 +49,12 @@ addMessages({
   },
 });
 
-/** Returns the findings of a level, the worst first: {name, text, note, href}. */
-export function findingsOfLevel(level) {
-  return liveData.findings
-    .filter((finding) => finding.level === level)
-    .map((finding) => ({
-      name: finding.service,
-      text: level === 'CRITICAL' ? describeOutage(finding) : describePart(finding),
-      note: level === 'CRITICAL' ? '' : describeShare(finding),
-      href: link('services', [finding.service]),
-    }));
+/** Returns the values for the message of a finding: {text, note}. */
+export function describeService(values, level) {
+  if (level === 'CRITICAL') {
+    return { text: describeOutage(values) };
+  }
+  return { text: describePart(values), note: describeShare(values) };
 }
 
 const countFailed = ({ up, down, died }) => ({ failed: down + died, all: up + down + died });

@@ -1,7 +1,9 @@
-// Summarizes the endpoints of a service in a few words and a colour.
+// Summarizes a service in a few words, with the colour of the server's finding.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
+import { liveData } from '../model.js';
+import { findingsAbout, pillTone } from '../shared/findings.js';
 import { isPlanned } from './planned.js';
 import '../shared/service-messages.js';
 
@@ -10,40 +12,50 @@ addMessages({
     'services.since': '0 up, since {at}',
     'state.flapping': 'comes and goes',
     'state.planned': '{count} drained',
+    'state.reduced': 'lacks a few instances',
   },
   zh: {
     'services.since': '自 {at} 起无可用实例',
     'state.flapping': '反复上下线',
     'state.planned': '{count} 个已排空',
+    'state.reduced': '缺少少量实例',
   },
 });
 
-const FLAPPING = { key: 'state.flapping', tone: 'bad' };
+const findingOf = (service) => findingsAbout(service, 'down', 'degraded', 'flapping', 'reduced')[0];
+
+/** Returns the tone of the worst finding about the instances of a service. */
+export const toneOf = (service) => pillTone(findingOf(service));
 
 /**
- * Returns the condition of a service: {key, tone, count}. Planned work has no tone, unless it leaves
- * no instance up.
+ * Returns the condition of a service, or of its endpoints at one place: {key, tone, count}.
  */
-export function conditionOf(endpoints) {
+export function conditionOf(service, endpoints, place) {
   const up = endpoints.filter((endpoint) => endpoint.up).length;
   const planned = endpoints.filter(isPlanned).length;
-  const steady = endpoints.filter((endpoint) => endpoint.state !== 'FLAPPING').length;
-  if (steady === 0) {
-    return FLAPPING;
+  const finding = place && up + planned === endpoints.length ? null : findingOf(service);
+  const tone = pillTone(finding);
+  if (endpoints.some(({ state }) => state === 'FLAPPING')) {
+    return { key: 'state.flapping', tone };
   }
   if (up === 0) {
-    return { key: 'state.down', tone: 'bad' };
+    return { key: 'state.down', tone };
   }
-  if (steady < endpoints.length) {
-    return FLAPPING;
+  if (finding?.kind === 'reduced') {
+    return { key: 'state.reduced', tone };
   }
-  if (up + planned < endpoints.length) {
-    return { key: up === 1 ? 'state.last' : 'state.some', tone: 'warn' };
+  if (finding || up + planned < endpoints.length) {
+    return { key: up === 1 ? 'state.last' : 'state.some', tone };
   }
   if (planned > 0) {
-    return { key: 'state.planned', tone: '', count: planned };
+    return { key: 'state.planned', tone, count: planned };
   }
-  return { key: 'state.up', tone: 'good' };
+  return { key: 'state.up', tone: liveData.knowsFindings ? 'good' : '' };
+}
+
+/** Returns the tone of the worst finding that the callers of a service have caused. */
+export function callToneOf(service) {
+  return pillTone(findingsAbout(service, 'failure', 'sick')[0]);
 }
 
 export function renderCondition({ key, tone, count }) {
@@ -51,11 +63,11 @@ export function renderCondition({ key, tone, count }) {
 }
 
 /** Renders a problem that callers report although the instances are up. */
-export function renderProblemPill(trouble) {
+export function renderProblemPill(service, trouble) {
   if (!trouble) {
     return nothing;
   }
-  return html` <span class="pill bad">${trouble}</span>`;
+  return html` <span class="pill ${callToneOf(service)}">${trouble}</span>`;
 }
 
 export function describeUpCount(endpoints) {

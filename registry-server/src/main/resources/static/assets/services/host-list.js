@@ -4,10 +4,12 @@ import { html, nothing, repeat } from '../lib.js';
 import { addMessages, formatTime, t } from '../i18n.js';
 import { link, replaceRoute, withParameter } from '../router.js';
 import { redraw } from '../store.js';
+import { liveData } from '../model.js';
 import { renderAuthor } from '../shared/author.js';
+import { pillTone } from '../shared/findings.js';
 import { vanishedHosts } from './host-history.js';
 import { isPlanned } from './planned.js';
-import { instancesOnHost, rowsOf, sortByHost } from './search.js';
+import { instancesOnHost, normalizeHost, rowsOf, sortByHost } from './search.js';
 
 addMessages({
   en: {
@@ -26,6 +28,7 @@ addMessages({
     'hosts.status.DOWN': 'no instance is up',
     'hosts.status.PARTLY_DOWN': 'some instances are not up',
     'hosts.status.LOST': 'all instances lost',
+    'hosts.status.GONE': 'stopped or died',
     'hosts.status.STOPPED': 'stopped normally',
   },
   zh: {
@@ -44,15 +47,15 @@ addMessages({
     'hosts.status.DOWN': '无可用实例',
     'hosts.status.PARTLY_DOWN': '部分实例不可用',
     'hosts.status.LOST': '实例全部掉线',
+    'hosts.status.GONE': '已停止或异常下线',
     'hosts.status.STOPPED': '正常停止',
   },
 });
 
 const PAGE_SIZE = 200;
-const TONES = { LOST: 'bad', DOWN: 'bad', PARTLY_DOWN: 'warn', UP: 'good' };
 const TROUBLED = ['LOST', 'DOWN', 'PARTLY_DOWN'];
 const DRAINED = ['DRAINED', 'OUT_OF_SERVICE', 'PARTLY_DRAINED'];
-const STATUS_ORDER = [...TROUBLED, ...DRAINED, 'UP', 'STOPPED'];
+const STATUS_ORDER = [...TROUBLED, 'GONE', ...DRAINED, 'UP', 'STOPPED'];
 const COLUMNS = ['instance.address', 'services.instances', 'instance.status', 'hosts.by'];
 
 let rowLimit = PAGE_SIZE;
@@ -72,12 +75,34 @@ function toVanishedRow([host, departure]) {
   return { host, status, departure, ipAddresses: [], statusSettings: [] };
 }
 
+/** Returns the worst finding that names each host. */
+function findingsByHost() {
+  const named = liveData.findings.flatMap((finding) =>
+    (finding.arguments.hosts ?? []).map((host) => [normalizeHost(host), finding]),
+  );
+  return new Map(named.reverse());
+}
+
+/** Adds the colour of the finding about a host's instances. */
+function withTone(row, finding) {
+  if (row.status === 'LOST' && finding?.arguments.reason?.cause === 'LEFT') {
+    return { ...row, status: 'GONE', tone: pillTone(finding) };
+  }
+  if (TROUBLED.includes(row.status)) {
+    return { ...row, tone: pillTone(finding) };
+  }
+  return { ...row, tone: row.status === 'UP' ? 'good' : '' };
+}
+
 const byStatus = (a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf(b.status);
 
 /** Renders the hosts from the server's list and those that have vanished, the troubled first. */
 export function renderHostList(hosts, query, departures = []) {
   const text = (query.q ?? '').trim().toLowerCase();
-  const all = [...hosts.map(toRow), ...[...vanishedHosts(departures)].map(toVanishedRow)];
+  const findings = findingsByHost();
+  const all = [...hosts.map(toRow), ...[...vanishedHosts(departures)].map(toVanishedRow)].map(
+    (row) => withTone(row, findings.get(normalizeHost(row.host))),
+  );
   const rows = sortByHost(all.filter((host) => matches(host, text))).sort(byStatus);
   const onInput = ({ target }) => {
     rowLimit = PAGE_SIZE;
@@ -145,7 +170,7 @@ function renderRow(row) {
       ${absent > 0 ? html`<small>${t('hosts.absent', { count: absent })}</small>` : nothing}
     </td>
     <td data-label=${t('instance.status')}>
-      <span class="pill ${TONES[status] ?? ''}">${t('hosts.status.' + status)}</span>
+      <span class="pill ${row.tone}">${t('hosts.status.' + status)}</span>
     </td>
     <td class=${statusSettings.length > 0 ? '' : 'none'} data-label=${t('hosts.by')}>
       ${statusSettings.map(renderAuthor)}

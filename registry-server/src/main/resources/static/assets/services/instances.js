@@ -14,7 +14,7 @@ import { hostOf, metadataOf, wordsOf } from './search.js';
 import { renderStatusButtons } from './status-buttons.js';
 import '../shared/service-messages.js';
 
-const STATE_TONES = { UP: 'good', SUSPECT: 'warn', LEFT: '' };
+const STATE_TONES = { UP: 'good', SUSPECT: 'warn', FLAPPING: 'warn', LEFT: '' };
 
 /** Display names of the clients, which are the same in every language. */
 const CLIENTS = { zookeeper: 'ZooKeeper', rest: 'HTTP', eureka: 'Eureka', consul: 'Consul' };

@@ -12,7 +12,13 @@ import {
   recentDepartures,
   vanishedServices,
 } from '../model.js';
-import { conditionOf, describeUpCount, renderCondition, renderProblemPill } from './condition.js';
+import {
+  conditionOf,
+  describeUpCount,
+  renderCondition,
+  renderProblemPill,
+  toneOf,
+} from './condition.js';
 import { loadHistory, renderEvents, summarizeEvents } from './events.js';
 import { filterRows, renderFilters } from './filters.js';
 import { renderInstanceTable, renderStatusHelp } from './instances.js';
@@ -108,13 +114,14 @@ function isOfOpenConfiguration({ kind, subject }) {
 export function view({ parts: [name, place], query }) {
   const isHere = (endpoint) => !place || endpoint.place === place;
   const endpoints = endpointsOf(name).filter(isHere);
-  const problemPill = renderProblemPill(!place && describeCallProblem(name, endpoints.length));
+  const trouble = !place && describeCallProblem(name, endpoints.length);
+  const problemPill = renderProblemPill(name, trouble);
   return html`<p>
       <a href=${link('services', place ? [name] : [])}>← ${place ? name : t('services.back')}</a>
     </p>
     <h1>
       ${name} ${place}
-      ${renderConditionPill(name, endpoints)}${problemPill}${renderReservePills(name)}
+      ${renderConditionPill(name, endpoints, place)}${problemPill}${renderReservePills(name)}
     </h1>
     ${place ? nothing : renderFailureNote(name)} ${renderReserveNotes(name)}
     ${flappingEndpoints(name).filter(isHere).map(renderFlappingNote)}
@@ -143,12 +150,8 @@ function renderSummary({ count, tone }) {
 }
 
 function summarizeInstances(name, endpoints) {
-  if (endpoints.length > 0) {
-    const hasSick = endpoints.some(({ place }) => isSick(name, place));
-    return { count: endpoints.length, tone: hasSick ? 'bad' : conditionOf(endpoints).tone };
-  }
-  const lastDeparture = vanishedServices().get(name);
-  return { count: 0, tone: lastDeparture ? departureTone(lastDeparture) : '' };
+  const hasSick = endpoints.some(({ place }) => isSick(name, place));
+  return { count: endpoints.length, tone: toneOf(name) || (hasSick ? 'warn' : '') };
 }
 
 function renderInstancesTab(name, endpoints) {
@@ -201,25 +204,23 @@ function troubleFirst(rows) {
 function renderFlappingNote(endpoint) {
   const message = t('attention.flapping', {
     name: endpoint.place,
-    times: endpoint.count,
+    times: endpoint.times,
     at: formatTime(endpoint.since),
     why: t('cause.LEFT.' + endpoint.cause),
   });
-  return html`<p class="note bad">${message}</p>`;
+  return html`<p class="note warn">${message}</p>`;
 }
 
-const departureTone = ({ cause }) => (cause === 'CLOSED' ? '' : 'bad');
-
-function renderConditionPill(name, endpoints) {
+function renderConditionPill(name, endpoints, place) {
   if (endpoints.length > 0) {
-    return renderCondition(conditionOf(endpoints));
+    return renderCondition(conditionOf(name, endpoints, place));
   }
   const lastDeparture = vanishedServices().get(name);
   if (!lastDeparture) {
     return nothing;
   }
   const since = t('services.since', { at: formatTime(lastDeparture.at, 'short') });
-  return html`<span class="pill ${departureTone(lastDeparture)}">${since}</span>`;
+  return html`<span class="pill ${toneOf(name)}">${since}</span>`;
 }
 
 /**

@@ -4,7 +4,14 @@ import { html, nothing, repeat } from '../lib.js';
 import { addMessages, currentLanguage, formatDuration, t, formatTime } from '../i18n.js';
 import { link, replaceRoute } from '../router.js';
 import { vanishedServices, liveData, lanesByService, endpointsByService } from '../model.js';
-import { conditionOf, describeUpCount, renderCondition, renderProblemPill } from './condition.js';
+import {
+  callToneOf,
+  conditionOf,
+  describeUpCount,
+  renderCondition,
+  renderProblemPill,
+  toneOf,
+} from './condition.js';
 import { renderSparkline } from './curve.js';
 import { renderInstanceTable } from './instances.js';
 import { renderLanePills } from './lanes.js';
@@ -12,7 +19,7 @@ import { renderMoreButton, resetRowLimit, rowLimit } from './more.js';
 import { renderReservePills } from './reserve.js';
 import { prepareSearch, rowsOf, searchInstances } from './search.js';
 import * as servicePage from './service-page.js';
-import { callFindings, describeCallProblem } from '../calls/reports.js';
+import { describeCallProblem } from '../calls/reports.js';
 import '../shared/service-messages.js';
 
 addMessages({
@@ -75,17 +82,18 @@ export function view(route) {
 }
 
 const STOPPED = { key: 'state.left', tone: '' };
-const LOST = { key: 'state.lost', tone: 'bad' };
 const ONLY_IN_LANES = { key: 'state.lanes', tone: '' };
-const MISSING = { key: 'state.missing', tone: 'bad' };
+const MISSING = { key: 'state.missing', tone: '' };
 
-const WORST_FIRST = ['bad', 'warn', 'planned', 'good', ''];
+/** The tones that need attention, and then the conditions without such a tone. */
+const WORST_FIRST = ['bad', 'warn', 'trouble', 'state.planned', 'state.up', 'state.lanes'];
 
-function rankOf({ trouble, condition }) {
-  if (trouble) {
-    return 0;
+function rankOf({ name, trouble, condition }) {
+  if (condition === STOPPED) {
+    return WORST_FIRST.length;
   }
-  return WORST_FIRST.indexOf(condition.key === 'state.planned' ? 'planned' : condition.tone);
+  const key = WORST_FIRST.includes(condition.key) && !trouble ? condition.key : 'trouble';
+  return WORST_FIRST.findIndex((each) => [condition.tone, callToneOf(name), key].includes(each));
 }
 
 /**
@@ -97,12 +105,13 @@ function serviceRows(text) {
   const gone = [...vanishedServices()].map(([name, lastDeparture]) => ({
     name,
     lastDeparture,
-    condition: lastDeparture.cause === 'CLOSED' ? STOPPED : LOST,
+    condition:
+      lastDeparture.cause === 'CLOSED' ? STOPPED : { key: 'state.lost', tone: toneOf(name) },
   }));
   const running = [...endpointsByService(isWanted)].map(([name, endpoints]) => ({
     name,
     endpoints,
-    condition: conditionOf(endpoints),
+    condition: conditionOf(name, endpoints),
     trouble: describeCallProblem(name, endpoints.length),
   }));
   const normal = [...gone, ...running];
@@ -110,9 +119,10 @@ function serviceRows(text) {
   const others = [...inLanes.keys()]
     .filter((name) => !normal.some((row) => row.name === name))
     .map((name) => ({ name, endpoints: [], condition: ONLY_IN_LANES }));
-  const missing = callFindings()
-    .missing.filter(({ name }) => ![...normal, ...others].some((row) => row.name === name))
-    .map(({ name }) => ({ name, endpoints: [], condition: MISSING }));
+  const missing = liveData.findings
+    .filter(({ kind }) => kind === 'missing')
+    .filter(({ subject }) => ![...normal, ...others].some((row) => row.name === subject))
+    .map(({ subject }) => ({ name: subject, endpoints: [], condition: MISSING }));
   return [...normal, ...others, ...missing]
     .filter(({ name }) => isWanted(name))
     .map((row) => ({ ...row, inLanes: inLanes.get(row.name) }))
@@ -228,7 +238,7 @@ function renderServiceRow({ name, endpoints, lastDeparture, inLanes, trouble, co
     <th scope="row"><a href=${link('services', [name])}>${name}</a>${renderLanePills(inLanes)}</th>
     <td data-label=${t('services.instances')}>${describeInstances(endpoints, lastDeparture)}</td>
     <td data-label=${t('services.state')}>
-      ${renderCondition(condition)}${renderProblemPill(trouble)}${renderReservePills(name)}
+      ${renderCondition(condition)}${renderProblemPill(name, trouble)}${renderReservePills(name)}
     </td>
     <td data-label=${t('services.hour')}>${renderSparkline(name)}</td>
     <td data-label=${t('services.last')}>${renderLastChange(event)}</td>

@@ -47,7 +47,7 @@ class ConsoleStreamController {
 	 */
 	@Operation(summary = "Stream all data of the console",
 			description = "For the console only. Server-sent events services, instance, state, activity, "
-					+ "ensemble, elections, config, refusals, missed, shares, reserves, calls, findings, changes, locks, lock, lock-counts, deadlocks and manual. Each connection "
+					+ "ensemble, elections, config, shares, reserves, calls, findings, changes, locks, lock, lock-counts, deadlocks and manual. Each connection "
 					+ "begins with the complete state.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	SseEmitter stream(@Parameter(hidden = true) @RequestHeader(name = HttpHeaders.AUTHORIZATION,

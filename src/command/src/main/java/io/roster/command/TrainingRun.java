@@ -31,7 +31,7 @@ final class TrainingRun {
 			{"quorum":true,"findings":[],"missed":{},"refused":{},
 			"members":[{"address":"127.0.0.1:2181","role":"leader","voter":true,"answers":true,"state":"serving"}],
 			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
-			"locks":[{"name":"training","holders":1,"waiters":0}],"near":[],"unknown":[],
+			"locks":[{"name":"training","holders":1,"waiters":0}],"summary":{"Locks":"1 held"},
 			"state":"HELD","fencingToken":"1","expiresInMs":30000}""";
 
 	private static final int SWITCHING_PROTOCOLS = 101;

@@ -37,6 +37,8 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class LimitsController {
 
+	static final String NOT_READ = " (not read)";
+
 	private final EnsembleMonitor monitor;
 
 	private final Limits ownLimits;
@@ -54,10 +56,14 @@ class LimitsController {
 			description = "Checks the limits of ZooKeeper, of this server and of the lock service.")
 	@GetMapping("/api/v1/ensemble/limits")
 	LimitsView limits(HttpServletRequest request) {
+		return read(request.getHeader(HttpHeaders.AUTHORIZATION));
+	}
+
+	LimitsView read(@Nullable String authorization) {
 		List<LimitUsage> near = new ArrayList<>(this.ownLimits.near());
 		Set<String> unknown = new TreeSet<>();
-		this.childLists.unreadRoots().forEach((root) -> unknown.add("the names in " + root + " (not read)"));
-		checkLockService(request.getHeader(HttpHeaders.AUTHORIZATION), near, unknown);
+		this.childLists.unreadRoots().forEach((root) -> unknown.add("the names in " + root + NOT_READ));
+		checkLockService(authorization, near, unknown);
 		EnsembleStatus status = this.monitor.status();
 		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.TIMEOUT, this.monitor.tls())
 			.members()

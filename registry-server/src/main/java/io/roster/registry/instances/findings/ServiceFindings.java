@@ -10,11 +10,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.micrometer.core.instrument.MeterRegistry;
-import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
@@ -25,13 +23,12 @@ import io.roster.registry.instances.status.InstanceFaults;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.annotation.PreDestroy;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The services that are down or partly down. The findings also change as time passes, so
- * they are determined once a second for the meters and the listeners.
+ * they are determined once a second for the meters.
  */
-public class ServiceFindings {
+class ServiceFindings {
 
 	private static final Comparator<ServiceFinding> WORST_FIRST = Comparator.comparing(ServiceFinding::level)
 		.thenComparingDouble(ServiceFinding::failedShare)
@@ -42,8 +39,6 @@ public class ServiceFindings {
 	private static final int MAX_REFRESHES_WITHOUT_READING = 10;
 
 	private final TaskThread thread = new TaskThread("roster-findings");
-
-	private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
 
 	private final Directory directory;
 
@@ -60,8 +55,6 @@ public class ServiceFindings {
 	private Map<String, Timeline> timelines = Map.of();
 
 	private int refreshesWithoutReading;
-
-	private volatile @Nullable View latest;
 
 	ServiceFindings(Directory directory, InstanceHistory history, InstanceFaults faults, MeterRegistry meters,
 			Clock clock) {
@@ -81,30 +74,6 @@ public class ServiceFindings {
 	View current() {
 		Problem.requireLoaded(isLoaded(), this.directory::refusal);
 		return find(serviceNames(), readTimelines());
-	}
-
-	/**
-	 * Returns the findings of the last second.
-	 * @return the findings, which are empty until a listener would be invoked
-	 */
-	public View latest() {
-		View view = this.latest;
-		return (view != null) ? view : new View(List.of());
-	}
-
-	/**
-	 * Registers a listener that is invoked as soon as there is a first result, and after
-	 * each change of {@link #latest()}.
-	 * @param listener the listener, which must not block. It may be invoked within this
-	 * method
-	 * @return the subscription, which removes the listener when it is closed
-	 */
-	public Subscription subscribe(Runnable listener) {
-		this.listeners.add(listener);
-		if (this.latest != null) {
-			listener.run();
-		}
-		return () -> this.listeners.remove(listener);
 	}
 
 	private boolean isLoaded() {
@@ -127,10 +96,6 @@ public class ServiceFindings {
 		}
 		else {
 			this.meters.update(services, view.findings());
-		}
-		if (!view.equals(this.latest)) {
-			this.latest = view;
-			this.listeners.forEach(Runnable::run);
 		}
 	}
 

@@ -63,7 +63,7 @@ class ServiceFindingsTests {
 					{"ID":"search-%1$d","Name":"search","Address":"10.0.0.%1$d","Port":80,
 					"Check":{"CheckID":"check-%1$d","TTL":"1h","Status":"passing"}}""".formatted(i));
 		}
-		put("/v1/agent/service/maintenance/search-4?enable=true", "");
+		put("/v1/agent/service/maintenance/search-4?enable=true&reason=upgrade", "");
 		for (int i : List.of(1, 2, 4)) {
 			put("/v1/agent/check/fail/check-" + i, "");
 		}
@@ -71,6 +71,13 @@ class ServiceFindingsTests {
 			assertThat(findingsOf("search")).singleElement()
 				.extracting(ServiceFindingsTests::describe)
 				.isEqualTo("WARNING: 2 down, 0 died, 1 up, CHECK_FAILED");
+			assertThat(api.json("/api/v1/findings").get("findings"))
+				.filteredOn((finding) -> finding.get("subject").asString().equals("search"))
+				.map((finding) -> finding.get("level").asString() + " " + finding.get("text").asString())
+				.satisfiesExactly(
+						(text) -> assertThat(text)
+							.startsWith("WARNING search: 2 of 3 instances fail their health check"),
+						(text) -> assertThat(text).startsWith("PLANNED search 10.0.0.4:80 is OUT_OF_SERVICE since"));
 			assertThat(scrape()).contains("roster_services_degraded{service=\"search\"} 0.66",
 					"roster_services_down{service=\"search\"} 0.0");
 			assertThat(reasonsOfEvents("search")).hasSize(2);

@@ -12,6 +12,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonArray;
 import com.grack.nanojson.JsonObject;
@@ -162,6 +163,23 @@ public final class Api {
 	 */
 	public Response read(String path) {
 		return this.servers.readBest((url) -> exchange(open(url, "GET", path, Map.of()), null));
+	}
+
+	/**
+	 * Returns the current responses of the servers other than the one that was used last.
+	 * Each request is sent when the stream needs it.
+	 */
+	public Stream<Response> readFromOthers(String path) {
+		return servers().stream().skip(1).flatMap((url) -> {
+			try {
+				Response response = exchange(open(url, "GET", path, Map.of()), null);
+				boolean isCurrent = response.status() == HttpURLConnection.HTTP_OK && !response.isStale();
+				return isCurrent ? Stream.of(response) : Stream.empty();
+			}
+			catch (IOException | Failure ex) {
+				return Stream.empty();
+			}
+		});
 	}
 
 	/**
@@ -406,11 +424,12 @@ public final class Api {
 
 		/**
 		 * Returns the age of stale data, or 0 if the server does not state it. Returns
-		 * {@link Long#MAX_VALUE} for a response that is not stale, so that server errors
-		 * rank last.
+		 * {@link Long#MAX_VALUE} for a response that is not stale or has no data, so that
+		 * these rank last.
 		 */
 		long ageMs() {
-			return isStale() ? parseBody().getLong("ageMs") : Long.MAX_VALUE;
+			boolean hasOldData = isStale() && parseBody().getBoolean("loaded", true);
+			return hasOldData ? parseBody().getLong("ageMs") : Long.MAX_VALUE;
 		}
 
 		private JsonObject parseBody() {

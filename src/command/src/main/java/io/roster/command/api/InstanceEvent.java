@@ -56,14 +56,6 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	}
 
 	/**
-	 * Returns whether the instance has left with any cause other than a normal stop
-	 * ({@code CLOSED}), including an unknown cause.
-	 */
-	public boolean isLoss() {
-		return hasLeft() && !this.cause.equals("CLOSED");
-	}
-
-	/**
 	 * Describes the event with the same wording as the console: "registered", a text such
 	 * as "changed, status DOWN" after an update, or the cause of a departure, such as
 	 * "session ended". The reason of a failure follows in parentheses.

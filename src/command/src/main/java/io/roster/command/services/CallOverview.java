@@ -1,9 +1,7 @@
 package io.roster.command.services;
 
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
@@ -46,19 +44,6 @@ public record CallOverview(JsonObject json, @Nullable String failure) {
 		}
 	}
 
-	/**
-	 * Returns a one-line summary such as "2 callers of 3 services", with a note if data
-	 * is missing, or "unknown" and the reason if the report could not be fetched.
-	 */
-	public String summary() {
-		return withGaps(countDistinct("caller") + " of " + countDistinct("service"));
-	}
-
-	private String countDistinct(String field) {
-		return Terminal.formatCount((int) entries("calls").map((call) -> call.getString(field)).distinct().count(),
-				field);
-	}
-
 	private String withGaps(String known) {
 		if (this.failure != null) {
 			return "unknown (" + this.failure + ")";
@@ -81,7 +66,7 @@ public record CallOverview(JsonObject json, @Nullable String failure) {
 	}
 
 	/** Returns the failing services, the worst first. */
-	public List<ProblemMessage> failingServices() {
+	List<ProblemMessage> failingServices() {
 		return entries("failures").map(CallOverview::describeFailingService).toList();
 	}
 
@@ -90,63 +75,6 @@ public record CallOverview(JsonObject json, @Nullable String failure) {
 				"About %d%% of the requests to %s fail: %s.".formatted(failure.getInt("failedPercent"),
 						failure.getString("service"), reasonSince(failure)),
 				"Affected callers: %s.".formatted(formatApplications(failure)));
-	}
-
-	/**
-	 * Returns the instances that have the status UP although most callers have ejected
-	 * them.
-	 */
-	public List<ProblemMessage> ejectedByMostCallers() {
-		return entries("ejections").filter((entry) -> entry.getBoolean("sick"))
-			.map(CallOverview::describeEjectedInstance)
-			.toList();
-	}
-
-	private static ProblemMessage describeEjectedInstance(JsonObject ejection) {
-		String verdict = ejection.getBoolean("sick") ? "is UP, but fails" : "has failed";
-		return new ProblemMessage(
-				"%s %s %s: %s.".formatted(ejection.getString("service"), ejection.getString("address"), verdict,
-						reasonSince(ejection)),
-				"Ejected by %s: %s.".formatted(formatEjectionCount(ejection), formatApplications(ejection)));
-	}
-
-	/**
-	 * Returns the less severe problems outside of lanes: callers that are cut off,
-	 * failing or missing instances, and ejections that {@link #ejectedByMostCallers()}
-	 * omits. Adds a notice if the report could not be fetched.
-	 */
-	public List<ProblemMessage> notices() {
-		List<ProblemMessage> notices = new ArrayList<>(cutOffCallers());
-		notices.addAll(noticesForState("FAILING", "Requests to %s fail at an instance that cannot be ejected."));
-		notices.addAll(noticesForState("NO_INSTANCE", "\"%s\" is called, but has no instance."));
-		for (JsonObject ejection : entries("ejections").toList()) {
-			if (!ejection.getBoolean("sick") && !isInLane(ejection, "service")) {
-				notices.add(describeEjectedInstance(ejection));
-			}
-		}
-		if (this.failure != null) {
-			notices
-				.add(new ProblemMessage("Whether requests fail or callers have ejected an instance is unknown.", null));
-		}
-		return notices;
-	}
-
-	private List<ProblemMessage> noticesForState(String state, String text) {
-		Map<String, List<String>> callers = new LinkedHashMap<>();
-		for (JsonObject call : entriesWhere("calls", "state", state).toList()) {
-			if (!isInLane(call, "caller") && !isInLane(call, "service")) {
-				callers.computeIfAbsent(call.getString("service"), (service) -> new ArrayList<>())
-					.add(call.getString("caller"));
-			}
-		}
-		for (JsonObject failure : entries("failures").toList()) {
-			callers.remove(failure.getString("service"));
-		}
-		return callers.entrySet()
-			.stream()
-			.map((entry) -> new ProblemMessage(text.formatted(entry.getKey()),
-					"Affected callers: %s.".formatted(Names.abbreviated(entry.getValue()))))
-			.toList();
 	}
 
 	/**

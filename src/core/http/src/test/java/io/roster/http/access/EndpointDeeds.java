@@ -50,7 +50,7 @@ public final class EndpointDeeds {
 			entry("DELETE /api/v1/lock-service/locks/{lock}/leases/{lease}", "leases: force"),
 			entry("DELETE /api/v1/lock-service/locks/{lock}/places/{node}", "leases: force"),
 			entry("GET /api/v1/checks", "instances: look"), entry("GET /api/v1/calls", "instances: look"),
-			entry("GET /api/v1/service-findings", "instances: look"),
+			entry("GET /api/v1/service-findings", "instances: look"), entry("GET /api/v1/findings", "instances: look"),
 			entry("GET /api/v1/status-reasons", "instances: look"), entry("GET /api/v1/reserves", "instances: look"),
 			entry("GET /api/v1/lanes", "lanes: look"), entry("PUT /api/v1/lanes/{lane}/share", "lanes: set a share"),
 			entry("GET /api/v1/config", "configuration: look"),

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.DoublePredicate;
@@ -94,17 +93,6 @@ class FindingsIT {
 			.map((rule) -> rule.get("alert") + ", " + Manifests.text(rule, "labels", "severity"))
 			.distinct()
 			.toList());
-	}
-
-	@Test
-	void theTableHasEachKindOfTheOverviewWithItsTone() {
-		Map<Object, Object> tones = new HashMap<>(this.operator.tonesOfTheOverview());
-		for (Row row : this.page.rows()) {
-			assertThat(row.kinds().isEmpty()).as(row.finding()).isEqualTo(row.colour().equals(DASH));
-			row.kinds().forEach((kind) -> assertThat(tones).containsEntry(kind, row.tone()));
-		}
-		assertThat(this.page.rows()).flatMap(Row::kinds)
-			.containsAll(tones.keySet().stream().map(String::valueOf).toList());
 	}
 
 	@Test

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import io.roster.acceptance.Repository;
 
 /**
- * The manual's table of findings. A comment in a row names its kinds in the overview.
+ * The manual's table of findings. A comment in a row names its kinds.
  *
  * @param text the whole page
  */

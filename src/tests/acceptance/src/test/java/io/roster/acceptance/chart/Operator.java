@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Pattern;
 
 import io.roster.acceptance.InstalledCommand;
@@ -45,13 +44,6 @@ final class Operator implements AutoCloseable {
 				List<?> lines = (List<?>) console.page().locator(".attention > li").evaluateAll(OVERVIEW_LINES);
 				assertLines("the overview", lines.stream().map(String::valueOf).toList(), expected);
 			});
-		}
-	}
-
-	/** Returns the tone of each kind of problem that the overview knows. */
-	Map<?, ?> tonesOfTheOverview() {
-		try (ConsolePage console = openOverview()) {
-			return (Map<?, ?>) console.page().evaluate("async () => (await import('/assets/overview/tones.js')).TONES");
 		}
 	}
 

@@ -133,7 +133,7 @@ class VerdictsIT {
 		}, new Verdict(1,
 				List.of("tickets: 2 of 3 instances fail their health check (status 503).", "on-host-a … is DRAINING …",
 						"on-host-b … is DRAINING …", "on-host-c … is DRAINING …", "on-host-d … is DRAINING …",
-						"on-host-e … is DRAINING …", "Instances of 2 more services are not up.…"),
+						"on-host-e … is DRAINING …", "2 more instances are taken out.…"),
 				List.of("tickets: 2 of 3 instances fail their health check (status 503). [warn]",
 						"Host … is drained: …patch day… []"),
 				Alert.DEGRADED)));

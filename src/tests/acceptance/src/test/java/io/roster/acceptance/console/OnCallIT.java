@@ -76,13 +76,34 @@ class OnCallIT {
 		Http.post(server.uri("/api/v1/hosts/127.4.1.2/drain"), "{}");
 		register("maps", "127.4.1.3", "1s");
 		try (ConsolePage console = open("hosts?q=127.4.1.")) {
-			assertThat(console.row("127.4.1.3").locator(".pill.bad")).hasText("all instances lost");
+			assertThat(console.row("127.4.1.3").locator(".pill.warn")).hasText("all instances lost");
 			assertThat(console.row("127.4.1.2").locator(".pill:not(.warn, .bad)")).hasText("drained");
 			assertThat(console.main().locator("tbody th a"))
 				.hasText(new String[] { "127.4.1.3", "127.4.1.2", "127.4.1.1" });
 
 			register("maps", "127.4.1.3", "1h");
 			assertThat(console.row("127.4.1.3")).containsText("in service");
+		}
+	}
+
+	@Test
+	void allPagesGiveALossTheColourOfItsFinding() {
+		register("halved", "127.4.8.1", "1h");
+		register("halved", "127.4.8.2", "1s");
+		for (int i = 1; i <= 4; i++) {
+			register("dented", "127.4.9." + i, "1h");
+		}
+		register("dented", "127.4.9.5", "1s");
+		try (ConsolePage console = open("overview")) {
+			assertThat(console.main().locator(".finding.warn:has-text('halved')")).hasCount(1);
+			assertThat(console.main().locator(".finding.notice:has-text('dented')")).hasCount(1);
+			console.go("services");
+			assertThat(console.row("halved").locator(".pill.warn")).hasText("only 1 up");
+			assertThat(console.row("dented").locator(".pill:not(.good, .warn, .bad)")).hasText("lacks a few instances");
+			assertThat(console.go("services/halved").main().locator("h1 .pill.warn")).hasText("only 1 up");
+			console.go("hosts?q=127.4.");
+			assertThat(console.row("127.4.8.2").locator(".pill.warn")).hasText("all instances lost");
+			assertThat(console.row("127.4.9.5").locator(".pill:not(.warn, .bad)")).hasText("all instances lost");
 		}
 	}
 

@@ -1,0 +1,139 @@
+package io.roster.registry.console.locks;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+import io.roster.registry.shared.findings.Finding;
+import io.roster.registry.shared.findings.Finding.Level;
+import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.PartReport;
+import io.roster.registry.shared.findings.Sentences;
+import lombok.RequiredArgsConstructor;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.databind.JsonNode;
+
+import org.springframework.core.annotation.Order;
+import org.springframework.stereotype.Component;
+
+/**
+ * Lists deadlocks and long waits, or that the lock service does not work.
+ */
+@Component
+@Order(60)
+@RequiredArgsConstructor
+class LockFindingSource implements FindingSource {
+
+	private static final Duration LONG_WAIT = Duration.ofMinutes(1);
+
+	private final LockServiceClient client;
+
+	@Override
+	public String question() {
+		return "Whether the locks work";
+	}
+
+	@Override
+	public Duration interval() {
+		return Duration.ofSeconds(2);
+	}
+
+	@Override
+	public void inspect(PartReport report, @Nullable String authorization) {
+		try {
+			JsonNode locks = readCurrent(LocksWatch.LOCKS_PATH, authorization);
+			Set<String> deadlocked = addDeadlocks(report, readCurrent("/deadlocks", authorization));
+			addLongWaits(report, locks, deadlocked);
+			summarize(report, locks);
+		}
+		catch (LockServiceException ex) {
+			String kind = ex.isGone() ? "locks-gone" : "nolocks";
+			report.summarize("Locks", "unknown");
+			report.addUnread(
+					Finding
+						.of((ex.kind() == LocksView.FailureKind.NONE) ? "no-lock-service" : kind,
+								ex.isGone() ? Level.CRITICAL : Level.WARNING, "",
+								"The lock service does not work: " + ex.getMessage())
+						.with("reason", ex.getMessage()));
+		}
+	}
+
+	private JsonNode readCurrent(String path, @Nullable String authorization) {
+		JsonNode answer = this.client.read(path, authorization);
+		if (answer.path("stale").asBoolean(false)) {
+			throw new LockServiceException(LocksView.FailureKind.FAILED, "ZooKeeper does not answer the server");
+		}
+		return answer;
+	}
+
+	/** Returns the locks of the deadlocks. */
+	private static Set<String> addDeadlocks(PartReport report, JsonNode list) {
+		Set<String> deadlocked = new HashSet<>();
+		for (JsonNode deadlock : list.path("deadlocks")) {
+			List<String> owners = deadlock.path("owners").valueStream().map(JsonNode::asString).toList();
+			List<String> locks = deadlock.path("locks").valueStream().map(JsonNode::asString).toList();
+			deadlocked.addAll(locks);
+			String text = "Deadlock: %s wait for each other. The locks: %s.".formatted(String.join(", ", owners),
+					displayName(String.join(", ", locks)));
+			report.add(Finding.of("deadlock", Level.CRITICAL, String.join(", ", owners), text)
+				.with("owners", owners)
+				.with("locks", locks));
+		}
+		return deadlocked;
+	}
+
+	/**
+	 * Adds a finding for each holder, the longest wait first. Standbys wait on purpose.
+	 */
+	static void addLongWaits(PartReport report, JsonNode list, Set<String> deadlocked) {
+		list.path("locks")
+			.valueStream()
+			.filter((lock) -> waitOf(lock) >= LONG_WAIT.toMillis() && !lock.path("onlyStandbys").asBoolean(false))
+			.filter((lock) -> !deadlocked.contains(lock.path("name").asString()))
+			.sorted(Comparator.comparingLong(LockFindingSource::waitOf).reversed())
+			.collect(Collectors.groupingBy((lock) -> lock.path("holder").asString(""), LinkedHashMap::new,
+					Collectors.toList()))
+			.forEach((holder, locks) -> report.add(toFinding(holder, locks)));
+	}
+
+	private static Finding toFinding(String holder, List<JsonNode> locks) {
+		List<String> names = locks.stream().map((lock) -> lock.path("name").asString()).toList();
+		long longestMs = waitOf(locks.get(0));
+		String longest = Sentences.duration(Duration.ofMillis(longestMs));
+		String owner = holder.isEmpty() ? "Somebody" : holder;
+		String text = (names.size() == 1)
+				? "%s holds the lock %s. Others have waited for it for %s.".formatted(owner, displayName(names.get(0)),
+						longest)
+				: "%s holds %d locks that others wait for, the longest for %s.".formatted(owner, names.size(), longest);
+		return Finding.of("wait", Level.WARNING, holder, text).with("locks", names).with("spanMs", longestMs);
+	}
+
+	private static void summarize(PartReport report, JsonNode list) {
+		// The list has totals only if it is not complete.
+		JsonNode totals = list.path("all");
+		List<JsonNode> locks = list.path("locks").valueStream().filter((lock) -> !lock.has("task")).toList();
+		report.summarize("Locks", "%d held, %d waiting".formatted(totals.path("held").asInt(sum(locks, "holders")),
+				totals.path("waiting").asInt(sum(locks, "waiters"))));
+		int tasks = totals.path("tasks").asInt(list.path("locks").size() - locks.size());
+		if (tasks > 0) {
+			report.summarize("Tasks", Sentences.count(tasks, "scheduled task"));
+		}
+	}
+
+	private static int sum(List<JsonNode> locks, String field) {
+		return locks.stream().mapToInt((lock) -> lock.path(field).asInt(0)).sum();
+	}
+
+	private static long waitOf(JsonNode lock) {
+		return lock.path("waitingMs").asLong(0);
+	}
+
+	private static String displayName(String lock) {
+		return lock.replace("%2F", "/");
+	}
+
+}

@@ -1,0 +1,72 @@
+package io.roster.registry.shared.findings;
+
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.shared.secrets.SecretAccess;
+import io.swagger.v3.oas.annotations.media.Schema;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Something that an operator should know about the installation.
+ */
+@Schema(name = "StatusFinding", description = "Something that an operator should know about the installation.")
+@JsonInclude(JsonInclude.Include.NON_NULL)
+public record Finding(
+		@Schema(description = "What was found. A later release may add kinds", example = "degraded") String kind,
+		@Schema(description = "CRITICAL: something does not work. WARNING: something needs attention. NOTICE: the "
+				+ "problem is small, or only suspected. PLANNED: an operator's work has not ended") Level level,
+		@Schema(description = "The name of the service, owner or other thing. Empty for the whole installation",
+				example = "search") String subject,
+		@Schema(description = "The values for a translation. They depend on the kind") Map<String, Object> arguments,
+		@Schema(description = "An English sentence. A time in it is the argument since",
+				example = "search: 1 of 3 instances has died (session ended).") String text,
+		@Schema(description = "A second sentence, if there is one") @Nullable String detail,
+		@JsonIgnore @Nullable Finding masked) {
+
+	public static Finding of(String kind, Level level, String subject, String text) {
+		return new Finding(kind, level, subject, Map.of(), text, null, null);
+	}
+
+	/**
+	 * Returns a copy with one more argument, or this finding if the value is
+	 * {@code null}.
+	 */
+	public Finding with(String name, @Nullable Object value) {
+		if (value == null) {
+			return this;
+		}
+		Map<String, Object> all = new LinkedHashMap<>(this.arguments);
+		all.put(name, (value instanceof Instant) ? value.toString() : value);
+		return new Finding(this.kind, this.level, this.subject, all, this.text, this.detail, this.masked);
+	}
+
+	public Finding withDetail(String detail) {
+		return new Finding(this.kind, this.level, this.subject, this.arguments, this.text, detail, this.masked);
+	}
+
+	/**
+	 * Returns a copy that is replaced for callers who may not read the secrets of the
+	 * subject, which must be an application.
+	 */
+	public Finding maskedAs(Finding masked) {
+		return new Finding(this.kind, this.level, this.subject, this.arguments, this.text, this.detail, masked);
+	}
+
+	public Finding maskedFor(SecretAccess access) {
+		return (this.masked != null && access.masks(this.subject)) ? this.masked : this;
+	}
+
+	/**
+	 * How serious a finding is, the worst first.
+	 */
+	public enum Level {
+
+		CRITICAL, WARNING, NOTICE, PLANNED
+
+	}
+
+}
