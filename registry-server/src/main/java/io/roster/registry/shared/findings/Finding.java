@@ -21,10 +21,12 @@ public record Finding(
 				+ "problem is small, or only suspected. PLANNED: an operator's work has not ended") Level level,
 		@Schema(description = "The name of the service, owner or other thing. Empty for the whole installation",
 				example = "search") String subject,
-		@Schema(description = "The values for a translation. They depend on the kind") Map<String, Object> arguments,
+		@Schema(description = "The values for a translation. They depend on the kind",
+				example = "{\"up\":2,\"died\":1}") Map<String, Object> arguments,
 		@Schema(description = "An English sentence. A time in it is the argument since",
 				example = "search: 1 of 3 instances has died (session ended).") String text,
-		@Schema(description = "A second sentence, if there is one") @Nullable String detail,
+		@Schema(description = "A second sentence, if there is one",
+				example = "Affected callers: shop.") @Nullable String detail,
 		@JsonIgnore @Nullable Finding masked) {
 
 	public static Finding of(String kind, Level level, String subject, String text) {

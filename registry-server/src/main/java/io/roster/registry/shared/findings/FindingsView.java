@@ -12,7 +12,8 @@ import io.swagger.v3.oas.annotations.media.Schema;
  */
 @Schema(name = "StatusFindings", description = "All findings about the installation.")
 public record FindingsView(@Schema(description = "The worst finding comes first") List<Finding> findings,
-		@Schema(description = "An English line for each topic, such as Services") Map<String, String> summary,
+		@Schema(description = "An English line for each topic, such as Services",
+				example = "{\"Locks\":\"3 held, 0 waiting\"}") Map<String, String> summary,
 		@Schema(description = "True if a part could not be read. A finding names it") boolean incomplete,
 		@Schema(description = "False until the server has read the instances") boolean loaded,
 		@Schema(description = "True if the server has no current data from ZooKeeper") boolean stale,
