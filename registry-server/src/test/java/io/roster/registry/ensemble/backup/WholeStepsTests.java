@@ -37,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** What was written in one transaction stays together in a backup and in a restore. */
@@ -87,7 +88,7 @@ class WholeStepsTests {
 			}
 			return step;
 		}, (saved) -> {
-			int round = Integer.parseInt(text(saved.get(values.get(0))));
+			int round = Integer.parseInt(text(znode(saved, values.get(0))));
 			assertThat(values).map(saved::get).map(WholeStepsTests::text).containsOnly("" + round);
 			assertThat(saved.keySet()).filteredOn((path) -> path.contains("added")).hasSize(1 + Math.min(round, 1_000));
 		});
@@ -97,14 +98,13 @@ class WholeStepsTests {
 	void anInstanceAndItsRecordAreFromOneMoment() throws Exception {
 		String instance = "/servers/db0000000001";
 		byte[] data = bytes(Nodes.instance("db", 5432, "UP").replace("\"x\"", "\"rest-" + UUID.randomUUID() + "\""));
-		String record = CheckedInstances.recordOf(ROOTS.instances(), instance, data);
-		assertThat(record).isNotNull();
+		String record = requireNonNull(CheckedInstances.recordOf(ROOTS.instances(), instance, data));
 		this.nodes.write(instance, "");
 		this.nodes.write(record, "");
 		List<Op> both = List.of(Op.setData(instance, data, -1), Op.setData(record, data, -1));
 		this.nodes.commit(both);
-		backUpDuring((round) -> both, (saved) -> assertThat(saved.get(instance).stat().getMzxid())
-			.isEqualTo(saved.get(record).stat().getMzxid()));
+		backUpDuring((round) -> both, (saved) -> assertThat(znode(saved, instance).stat().getMzxid())
+			.isEqualTo(znode(saved, record).stat().getMzxid()));
 	}
 
 	@Test
@@ -114,9 +114,9 @@ class WholeStepsTests {
 		String other = "/roster/config/shop/price/other";
 		this.nodes.commit(List.of(Op.create(other, null, readOnly, CreateMode.PERSISTENT)));
 		Map<String, StoredZnode> saved = contentOf(backUp());
-		assertThat(saved.get(other).acl()).isEqualTo(readOnly);
-		assertThat(saved.get(other).data()).isNull();
-		assertThat(records).map((path) -> saved.get(path).acl()).containsOnly(Ids.OPEN_ACL_UNSAFE);
+		assertThat(znode(saved, other).acl()).isEqualTo(readOnly);
+		assertThat(znode(saved, other).data()).isNull();
+		assertThat(records).map((path) -> znode(saved, path).acl()).containsOnly(Ids.OPEN_ACL_UNSAFE);
 	}
 
 	@Test
@@ -153,7 +153,7 @@ class WholeStepsTests {
 		assertThat(restore(backup, false).split()).isEmpty();
 		Map<String, StoredZnode> now = contentOf(backUp());
 		assertThat(values).map(now::get).map(WholeStepsTests::text).containsOnly("0");
-		assertThat(values.stream().map((path) -> now.get(path).stat().getMzxid()).distinct()).hasSize(1);
+		assertThat(values.stream().map((path) -> znode(now, path).stat().getMzxid()).distinct()).hasSize(1);
 	}
 
 	@Test
@@ -199,7 +199,11 @@ class WholeStepsTests {
 	private static long reads() {
 		Map<String, Object> metrics = new HashMap<>();
 		ServerMetrics.getMetrics().getMetricsProvider().dump(metrics::put);
-		return ((Number) metrics.get("cnt_readlatency")).longValue();
+		return ((Number) requireNonNull(metrics.get("cnt_readlatency"))).longValue();
+	}
+
+	private static StoredZnode znode(Map<String, StoredZnode> content, String path) {
+		return requireNonNull(content.get(path), path);
 	}
 
 	private List<String> createValues(String parent, int count) throws Exception {

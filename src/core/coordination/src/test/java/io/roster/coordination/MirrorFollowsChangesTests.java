@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A mirror that is in sync shows each change, in order, in both kinds. */
@@ -105,7 +106,8 @@ class MirrorFollowsChangesTests {
 		create("/a/v0", "v0");
 		create("/a/v4", "v4");
 		awaitRevision(mirror, stat("/a/v4").getCzxid());
-		assertThat(mirror.snapshot().children(this.root + "/a")).allMatch((node) -> node.stat().getDataLength() == 2)
+		assertThat(mirror.snapshot().children(this.root + "/a"))
+			.allMatch((node) -> requireNonNull(node.stat()).getDataLength() == 2)
 			.extracting(Node::data)
 			.containsExactly(null, null, null, bytes("v3"), bytes("v4"));
 	}
