@@ -51,15 +51,18 @@ class LockFindingSource implements FindingSource {
 			summarize(report, locks);
 		}
 		catch (LockServiceException ex) {
-			String kind = ex.isGone() ? "locks-gone" : "nolocks";
 			report.summarize("Locks", "unknown");
-			report.addUnread(
-					Finding
-						.of((ex.kind() == LocksView.FailureKind.NONE) ? "no-lock-service" : kind,
-								ex.isGone() ? Level.CRITICAL : Level.WARNING, "",
-								"The lock service does not work: " + ex.getMessage())
-						.with("reason", ex.getMessage()));
+			report.addUnread(toFinding(ex).with("reason", ex.getMessage()));
 		}
+	}
+
+	private static Finding toFinding(LockServiceException failure) {
+		String text = "The lock service does not work: " + failure.getMessage();
+		if (failure.kind() == LocksView.FailureKind.NONE) {
+			return Finding.of("no-lock-service", Level.WARNING, "", text + " Set it to the URL of the lock service.");
+		}
+		return failure.isGone() ? Finding.of("locks-gone", Level.CRITICAL, "", text)
+				: Finding.of("nolocks", Level.WARNING, "", text);
 	}
 
 	private JsonNode readCurrent(String path, @Nullable String authorization) {

@@ -1,5 +1,6 @@
 package io.roster.registry.console.locks;
 
+import java.time.Duration;
 import java.util.Set;
 
 import io.roster.registry.shared.findings.Finding;
@@ -7,9 +8,25 @@ import io.roster.registry.shared.findings.PartReport;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.ssl.DefaultSslBundleRegistry;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.util.unit.DataSize;
+
 import static org.assertj.core.api.Assertions.assertThat;
 
 class LockFindingSourceTests {
+
+	@Test
+	void theFindingOfAnEmptyAddressNamesTheRemedy() {
+		ConsoleProperties properties = new ConsoleProperties("", null, Duration.ofSeconds(10), DataSize.ofMegabytes(1));
+		LockServiceClient client = new LockServiceClient(properties, JsonMapper.shared(),
+				new DefaultSslBundleRegistry(), new StandardEnvironment());
+		PartReport report = new PartReport();
+		new LockFindingSource(client).inspect(report, null);
+		assertThat(report.findings()).map(Finding::text)
+			.containsExactly("The lock service does not work: roster.console.lock-service is empty. "
+					+ "Set it to the URL of the lock service.");
+	}
 
 	@Test
 	void longWaitsAreListedByHolderWithoutStandbysAndDeadlocks() {
