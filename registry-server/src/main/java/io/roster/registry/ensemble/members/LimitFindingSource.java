@@ -1,6 +1,8 @@
 package io.roster.registry.ensemble.members;
 
 import java.time.Duration;
+import java.util.Collection;
+import java.util.List;
 
 import io.roster.http.limit.LimitUsage;
 import io.roster.registry.shared.findings.Finding;
@@ -21,11 +23,13 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 class LimitFindingSource implements FindingSource {
 
+	private static final String QUESTION = "Whether a limit is near";
+
 	private final LimitsController limits;
 
 	@Override
 	public String question() {
-		return "Whether a limit is near";
+		return QUESTION;
 	}
 
 	@Override
@@ -40,15 +44,19 @@ class LimitFindingSource implements FindingSource {
 			String text = usage.text() + " See 'Capacity' in the manual.";
 			report.add(Finding.of("limit", Level.WARNING, usage.limit(), text).with("usage", usage));
 		}
-		if (!view.unknown().isEmpty()) {
-			report.summarize("Limits", "unknown: " + String.join(", ", view.unknown()));
+		addUnknown(report, view.unknown());
+	}
+
+	static void addUnknown(PartReport report, Collection<String> parts) {
+		if (!parts.isEmpty()) {
+			report.summarize("Limits", "unknown: " + String.join(", ", parts));
 		}
 		// The lock service and the members have findings of their own.
-		view.unknown()
-			.stream()
-			.filter((part) -> part.endsWith(LimitsController.NOT_READ))
-			.forEach((part) -> report
-				.add(Finding.of("unread", Level.NOTICE, "", question() + " is unknown: " + part + ".")));
+		List<String> unread = parts.stream().filter((part) -> part.endsWith(LimitsController.NOT_READ)).toList();
+		if (!unread.isEmpty()) {
+			String text = "%s is unknown: %s.".formatted(QUESTION, String.join(", ", unread));
+			report.add(Finding.of("unread", Level.NOTICE, "", text));
+		}
 	}
 
 }
