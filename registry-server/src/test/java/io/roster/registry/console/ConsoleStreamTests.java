@@ -2,6 +2,7 @@ package io.roster.registry.console;
 
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -76,6 +77,19 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 			this.nodes.write(ConfigTree.HISTORY_ROOT + "/late/price/v0000000000",
 					"{\"value\":\"2\",\"by\":\"ann\",\"version\":\"" + version + "\"}");
 			awaitTold(reader, "activity", (data) -> data.findValuesAsString("principal").contains("ann"));
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void anOutageIsSentWhenItIsRecordedAlthoughTheMembersLookTheSame() throws Exception {
+		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
+			// The first line may come with an update that was due anyway.
+			for (int member = 7; member <= 8; member++) {
+				this.nodes.write("/roster/members/changes",
+						"[{\"member\":%d,\"answers\":false,\"at\":\"%s\"}]".formatted(member, Instant.now()));
+				awaitLine(reader, Integer.toString(member), "AWAY", 1);
+			}
 		}
 	}
 

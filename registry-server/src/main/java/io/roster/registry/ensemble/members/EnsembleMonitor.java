@@ -145,10 +145,10 @@ public class EnsembleMonitor {
 	}
 
 	/**
-	 * Registers a listener for changes of the quorum, the findings, or a member's role,
-	 * epoch, address or version. A member's zxid, connections and latency change
-	 * constantly. They reflect the last survey, but do not trigger a notification on
-	 * their own.
+	 * Registers a listener for changes of the quorum, the findings, the recorded outages,
+	 * or a member's role, epoch, address or version. A member's zxid, connections and
+	 * latency change constantly. They reflect the last survey, but do not trigger a
+	 * notification on their own.
 	 * @param listener the listener to notify after a change, which must not block
 	 * @return a subscription that removes the listener when closed
 	 */
@@ -284,7 +284,9 @@ public class EnsembleMonitor {
 			.map((member) -> Objects.hash(member.id(), member.address(), member.role(), member.epoch(),
 					member.version(), member.answers(), member.state()))
 			.toList();
-		List<Object> significantState = Arrays.asList(view.quorum(), view.findings(), memberHashes);
+		// An outage may be recorded some surveys after the view has shown it.
+		List<Object> significantState = Arrays.asList(view.quorum(), view.findings(), memberHashes,
+				this.memberChanges.all());
 		if (!significantState.equals(this.lastNotifiedState)) {
 			this.lastNotifiedState = significantState;
 			notifyListeners(this.viewListeners, view);
