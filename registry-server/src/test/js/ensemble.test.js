@@ -23,7 +23,7 @@ function storyOf(...elections) {
 test('an election after a long outage is attributed to it', () => {
   sendActivity(member(2, 'AWAY', 10 * MINUTE), member(2, 'BACK', MINUTE));
   const story = storyOf(election(3, 2, 1, MINUTE), election(2, 3, 2, 11 * MINUTE));
-  assert.match(story, /Member 2, the leader until then, stopped answering/);
+  assert.match(story, /Member 2, the leader until then, stopped answering .* It answered again at/);
 });
 
 test('an outage from before a member led is not the cause of its replacement', () => {

@@ -30,7 +30,7 @@ import '../shared/ensemble-messages.js';
 addMessages({
   en: {
     'story.away': 'Member {leader}, the leader until then, stopped answering at {at}.',
-    'story.back': 'It has been answering again since {at}.',
+    'story.back': 'It answered again at {at}.',
     'story.stillaway': 'It still does not answer.',
     'story.noaway': 'Member {leader} was the leader until then. Roster has no record that it ' +
       'stopped answering. It may have been restarted, or lost its connection to the other members.',
@@ -47,8 +47,8 @@ addMessages({
 });
 
 /**
- * How long after the leader's return, or before its failure, an election may be noticed and still be
- * attributed to that failure.
+ * How long after the leader's return, or before its failure, an election may be noticed and still
+ * be attributed to that failure.
  */
 const MAX_ELECTION_LAG_MS = 120_000;
 const MAX_ELECTION_LEAD_MS = 10_000;

@@ -10,7 +10,7 @@ import { findProblems, loadWarnings } from './attention.js';
 import { renderActivityChart, selectedPeriod } from './lanes.js';
 import { renderCallGraph } from '../calls/calls.js';
 import { isPlanned } from '../services/planned.js';
-import { renderActivityList, groupActivity } from '../shared/activity.js';
+import { renderActivityList, groupActivity, namesAllPlaces } from '../shared/activity.js';
 import { membersInState, memberLabel, quorumKey, countVoters } from '../shared/members.js';
 import '../shared/ensemble-messages.js';
 import '../shared/service-messages.js';
@@ -31,6 +31,8 @@ addMessages({
     'overview.drained': 'drained',
     'overview.lost': 'with no instance up',
     'overview.nomatch': 'No event matches {q}.',
+    'overview.nomatch.cut': 'No line names {q}, but some lines have too many addresses to name ' +
+      'all. The page of a host lists its events.',
     'overview.ininstances': 'Search the instances for {q}',
     'overview.inlocks': 'Search the locks for {q}',
     'overview.members': '{there} of {all}',
@@ -68,6 +70,8 @@ addMessages({
     'overview.drained': '个已排空',
     'overview.lost': '个服务无可用实例',
     'overview.nomatch': '没有与 {q} 匹配的事件。',
+    'overview.nomatch.cut': '没有提到 {q} 的记录，但部分记录的地址过多，未全部列出。' +
+      '主机页面会列出该主机的事件。',
     'overview.ininstances': '在实例中搜索 {q}',
     'overview.inlocks': '在锁中搜索 {q}',
     'overview.members': '{there}/{all}',
@@ -294,7 +298,9 @@ function renderSearchLinks(query, searchText) {
 
 function renderMatches(query, searchText, found) {
   if (searchText && found.length === 0) {
-    return html`<p class="soft">${t('overview.nomatch', query)}</p>`;
+    const isComplete = liveData.activity.every(namesAllPlaces);
+    const key = isComplete ? 'overview.nomatch' : 'overview.nomatch.cut';
+    return html`<p class="soft">${t(key, query)}</p>`;
   }
   return renderActivityList(found.slice(0, rowLimit));
 }

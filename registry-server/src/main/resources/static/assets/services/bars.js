@@ -47,7 +47,8 @@ const byNumber = new Intl.Collator('en', { numeric: true });
  * A new interval begins when the instance goes up or down. An interval is lost if it did not end
  * with a normal stop.
  */
-function intervalsByEndpoint(instances, events, now) {
+function intervalsByEndpoint(instances, events, earlierEvents, now) {
+  const earlierStatus = new Map(earlierEvents.map(({ instance, status }) => [instance, status]));
   const found = new Map();
   const intervalsOf = (instanceOrEvent) => {
     const place = endpointOf(instanceOrEvent);
@@ -61,7 +62,9 @@ function intervalsByEndpoint(instances, events, now) {
     const up = (event.status ?? 'UP') === 'UP';
     const intervals = intervalsOf(event);
     if (change !== 'JOINED' && !intervals.some((interval) => interval.id === id)) {
-      intervals.push({ id, from: now - HOUR, up: up || change === 'UPDATED' });
+      const status = earlierStatus.get(id);
+      const wasUp = status ? status === 'UP' : up || change === 'UPDATED';
+      intervals.push({ id, from: now - HOUR, up: wasUp });
     }
     const previous = intervals.findLast((interval) => interval.id === id);
     if (change === 'LEFT') {
@@ -135,12 +138,16 @@ function renderBar(name, [place, intervals], now) {
  * with the most changes come first.
  * @param name the name of the service
  * @param instances the registered instances, by id
- * @param events the events of the last hour, oldest first
+ * @param history the events, oldest first. Those before the last hour give the status at its start
  */
-export function renderServiceChart(name, instances, events) {
+export function renderServiceChart(name, instances, history) {
+  const start = Date.now() - HOUR;
+  const events = history.filter(({ at }) => at > start);
+  const earlierEvents = history.filter(({ at }) => at <= start);
   // Round the time up, so that the chart only moves when a new column begins.
   const now = Math.ceil(Date.now() / COLUMN_MS) * COLUMN_MS;
-  const endpoints = [...intervalsByEndpoint(instances, events, now)].sort(mostChangesFirst);
+  const byEndpoint = intervalsByEndpoint(instances, events, earlierEvents, now);
+  const endpoints = [...byEndpoint].sort(mostChangesFirst);
   const upIntervals = endpoints.flatMap(([, intervals]) => intervals.filter(({ up }) => up));
   return html`<dl class="bars">
       ${renderTimeline(upIntervals, instances.size, events, now)}

@@ -109,9 +109,7 @@ function renderList(name, place) {
 
 export function renderEvents(name, endpoints, place) {
   const events = history.name === name ? history.events : [];
-  const recentEvents = events.filter(
-    (event) => isRecent(event) && (!place || endpointOf(event) === place),
-  );
+  const ownEvents = events.filter((event) => !place || endpointOf(event) === place);
   const registeredInstances = new Map(
     endpoints.filter(({ registered }) => registered).map(({ instance }) => [instance.id, instance]),
   );
@@ -121,6 +119,6 @@ export function renderEvents(name, endpoints, place) {
     </section>
     <section class="card" aria-label=${t('services.hour')}>
       <h2>${t('services.hour')}</h2>
-      ${renderServiceChart(name, registeredInstances, recentEvents)}
+      ${renderServiceChart(name, registeredInstances, ownEvents)}
     </section>`;
 }

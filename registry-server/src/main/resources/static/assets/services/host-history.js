@@ -127,7 +127,10 @@ function renderRow({ service, place, event, failure, absent }, hasStatusColumn) 
   </tr>`;
 }
 
-const renderTime = ({ at }) => html`<time datetime=${at}>${formatTime(at)}</time>`;
+function renderTime({ at, cause }) {
+  const note = cause === 'UNSEEN' ? html` <small>${t('activity.noticed')}</small>` : nothing;
+  return html`<time datetime=${at}>${formatTime(at)}</time>${note}`;
+}
 
 function renderCause(event, failure) {
   return html`<span class="pill ${toneOf(event)}">${t('cause.LEFT.' + event.cause)}</span>

@@ -18,6 +18,7 @@ addMessages({
     'hosts.count.troubled': ', {count} with problems',
     'hosts.count.drained': ', {count} drained',
     'hosts.left': 'left at {at}',
+    'hosts.left.unseen': 'left before {at}',
     'hosts.none': 'No host was found.',
     'hosts.absent': '{count} absent',
     'hosts.by': 'Who and why',
@@ -37,6 +38,7 @@ addMessages({
     'hosts.count.troubled': '，{count} 台有问题',
     'hosts.count.drained': '，{count} 台已排空',
     'hosts.left': '{at} 下线',
+    'hosts.left.unseen': '{at} 之前下线',
     'hosts.none': '没有找到主机。',
     'hosts.absent': '{count} 个已离线',
     'hosts.by': '操作员和原因',
@@ -178,7 +180,9 @@ function renderRow(row) {
   </tr>`;
 }
 
-const describeDeparture = ({ at }) => t('hosts.left', { at: formatTime(at) });
+function describeDeparture({ at, cause }) {
+  return t(cause === 'UNSEEN' ? 'hosts.left.unseen' : 'hosts.left', { at: formatTime(at) });
+}
 
 function renderMoreButton() {
   const showMore = () => {

@@ -12,6 +12,7 @@ import { askHostChange } from './host-drain.js';
 import { renderHostHistory } from './host-history.js';
 import { renderHostList } from './host-list.js';
 import { renderInstanceTable, renderStatusHelp } from './instances.js';
+import { resetRowLimit } from './more.js';
 import { instancesOnHost, rowsOf } from './search.js';
 
 addMessages({
@@ -50,6 +51,7 @@ export function enter({ parts: [host] }) {
   const path = host ? apiPath`hosts/${host}/history` : 'hosts';
   if (page?.path !== path) {
     page = { path, answer: null, error: null };
+    resetRowLimit();
     reload(page);
   }
 }

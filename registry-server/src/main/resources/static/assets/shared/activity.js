@@ -25,6 +25,7 @@ addMessages({
     'activity.leads': 'member {id} leads; member {before} led before',
     'activity.again': 'member {id} leads again',
     'activity.noticed': 'noticed at this time',
+    'activity.estimated': 'the time is an estimate',
     'activity.reading': 'Reading the events …',
     'activity.unread': 'The events could not be read: {reason}',
     'change.ELECTED': 'election',
@@ -59,6 +60,7 @@ addMessages({
     'activity.leads': '成员 {id} 成为 Leader，此前为成员 {before}',
     'activity.again': '成员 {id} 再次成为 Leader',
     'activity.noticed': '所示为发现的时间',
+    'activity.estimated': '所示时间为估计值',
     'activity.reading': '正在读取事件…',
     'activity.unread': '无法读取事件：{reason}',
     'change.ELECTED': '选举',
@@ -180,7 +182,7 @@ function renderPlaces({ kind, subject, places, placeCount }) {
       const multiplier = repeated ? ' ×' + times : '';
       return html`${separator}${renderPlace(place)}${multiplier}`;
     });
-    const ellipsis = placeCount > shown.length ? '…' : '';
+    const ellipsis = namesAllPlaces({ places, placeCount }) ? '' : '…';
     return html`${total} <small>${items}${ellipsis}</small>`;
   }
   return shown.map(([place]) => renderPlace(place));
@@ -217,6 +219,9 @@ function describeDetails({
   }
   if (cause === 'UNSEEN') {
     parts.push(t('activity.noticed'));
+  }
+  if (change === 'DEADLOCK') {
+    parts.push(t('activity.estimated'));
   }
   if (failure) {
     parts.push(describeReason(failure));
@@ -325,8 +330,13 @@ export function groupActivity(all) {
     });
 }
 
-function isByOperator({ kind, change, principal }) {
-  return kind === 'services' && change === 'UPDATED' && Boolean(principal);
+/** Returns whether an entry names all its places. The server leaves out some of very many. */
+export const namesAllPlaces = ({ places, placeCount }) => Object.keys(places).length >= placeCount;
+
+/** The row of such entries counts their hosts, so it needs all of them. */
+function isByOperator(entry) {
+  const { kind, change, principal } = entry;
+  return kind === 'services' && change === 'UPDATED' && Boolean(principal) && namesAllPlaces(entry);
 }
 
 /** Returns whether an entry reports instances that each started or stopped normally, once. */

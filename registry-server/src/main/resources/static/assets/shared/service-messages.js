@@ -97,7 +97,6 @@ addMessages({
     'cause.LEFT.EXPIRED': 'session ended',
     'cause.LEFT.REMOVED': 'znode deleted',
     'cause.LEFT.UNSEEN': 'left while no registry server was connected',
-    'events.none': 'Nothing happened.',
     'events.ago': '{span} ago',
   },
   zh: {
@@ -188,7 +187,6 @@ addMessages({
     'cause.LEFT.EXPIRED': '会话结束',
     'cause.LEFT.REMOVED': '节点被删除',
     'cause.LEFT.UNSEEN': '在 Roster 与 ZooKeeper 断开期间下线',
-    'events.none': '没有事件。',
     'events.ago': '{span}前',
   },
 });

@@ -69,6 +69,26 @@ class EventsIT {
 	}
 
 	@Test
+	void aLaterDepartureHasItsOwnTimeAndARestartLeavesATrace() {
+		try (ConsolePage console = open("services/pay?tab=events")) {
+			Locator lines = console.main().locator("ol.events > li");
+			Locator losses = lines.filter(new Locator.FilterOptions().setHasText("session ended"));
+			register("pay", "127.5.2.1", "5s");
+			assertThat(losses).hasCount(1);
+			Instant secondStart = Instant.now();
+			register("pay", "127.5.2.2", "5s");
+			assertThat(losses).hasCount(2);
+			console.show("services/pay/127.5.2.2:80");
+			assertThat(losses).hasCount(1);
+			assertThat(Instant.parse(losses.locator("time").getAttribute("datetime"))).isAfter(secondStart);
+
+			register("pay", "127.5.2.2", "1h");
+			console.show("hosts/127.5.2.2");
+			assertThat(lines).containsText(new String[] { "joined", "session ended", "joined" });
+		}
+	}
+
+	@Test
 	void eachOfManyExpiredInstancesHasItsHostAndItsOwnTime() {
 		for (int i = 1; i <= 60; i++) {
 			register("many", "127.5.1." + i, "5s");

@@ -61,6 +61,22 @@ class TroubledMembersIT {
 		});
 	}
 
+	@Test
+	void anElectionAfterTheLossOfTwoLeadersNamesTheOutageOfTheSecond() {
+		withThreeMembers((ensemble, console) -> {
+			int first = ensemble.leaderId();
+			ensemble.stop(first);
+			assertThat(console.main()).containsText("Member " + first + ", the leader until then, stopped answering");
+			int second = ensemble.leaderId();
+			ensemble.stop(second);
+			assertThat(console.main()).containsText("No quorum");
+			ensemble.start(first, false);
+			ensemble.start(second, false);
+			assertThat(console.main()).containsText("Member " + second + ", the leader until then, stopped answering");
+			assertThat(console.main()).not().containsText("It still does not answer");
+		});
+	}
+
 	private static Locator.FilterOptions containing(String text) {
 		return new Locator.FilterOptions().setHasText(text);
 	}

@@ -1,0 +1,51 @@
+import assert from 'node:assert/strict';
+import { beforeEach, test } from 'node:test';
+
+import { liveData } from 'console/model.js';
+import * as overview from 'console/overview/overview.js';
+import { renderServiceChart } from 'console/services/bars.js';
+import { renderHostHistory } from 'console/services/host-history.js';
+import { renderHostList } from 'console/services/host-list.js';
+import { groupActivity, renderActivityList } from 'console/shared/activity.js';
+import { ago, HOUR, MINUTE } from './support/clock.js';
+import { activity, instance, lost, reset, sendActivity, sendDeadlock } from './support/events.js';
+import { draw, textOf } from './support/page.js';
+
+beforeEach(reset);
+
+test('the chart begins with the status that an instance had an hour ago', () => {
+  const maps = instance('maps', '10.0.0.1');
+  const changed = (status, age) => ({ instance: maps.id, address: maps.address, port: maps.port, change: 'UPDATED', status, at: Date.now() - age });
+  const history = [changed('DRAINING', 2 * HOUR), changed('UP', 5 * MINUTE)];
+  const chart = draw(renderServiceChart('maps', new Map([[maps.id, maps]]), history));
+  assert.deepEqual([...chart.querySelectorAll('.bar rect')].map((rect) => rect.getAttribute('class')), ['out', 'there']);
+});
+
+test('a departure that no server saw has only the time at which it was noticed', () => {
+  const left = { service: 'maps', address: '10.0.0.1', port: 80, change: 'LEFT', cause: 'UNSEEN', at: ago(MINUTE) };
+  assert.match(textOf(draw(renderHostList([], {}, [left]))), /left before \d/);
+  const page = draw(renderHostHistory({ events: [left], absent: [] }, []));
+  assert.match(textOf(page.querySelector('tbody')), /noticed at this time/);
+  assert.match(textOf(page.querySelector('ol.events')), /noticed at this time/);
+});
+
+test('the search does not deny the events of an address that a line leaves out', () => {
+  const search = () => textOf(draw(overview.view({ query: { q: '10.0.0.60' } })));
+  sendActivity(lost('pay', { '10.0.0.1:80': 1 }));
+  assert.match(search(), /No event matches 10.0.0.60/);
+  sendActivity(lost('maps', { '10.0.0.1:80': 1 }, { count: 60, placeCount: 60 }));
+  assert.match(search(), /No line names 10.0.0.60, but/);
+});
+
+test('hosts are counted only from lines that name all their addresses', () => {
+  const drain = (service, fields) => activity(service, 'UPDATED', { '10.0.0.1:80': 1 }, { cause: 'DRAINING', principal: 'anna', ...fields });
+  sendActivity(drain('a'), drain('b'), drain('c'), drain('d'), drain('many', { count: 60, placeCount: 60 }));
+  const text = textOf(draw(renderActivityList(groupActivity(liveData.activity))));
+  assert.match(text, /Host 10.0.0.1 4 services/);
+  assert.match(text, /many 60 instances/);
+});
+
+test('the time of a deadlock is called an estimate', () => {
+  sendDeadlock(['anna', 'ben'], ['a', 'b']);
+  assert.match(textOf(draw(renderActivityList(liveData.activity))), /the time is an estimate/);
+});
