@@ -6,7 +6,7 @@ import * as overview from 'console/overview/overview.js';
 import { renderServiceChart } from 'console/services/bars.js';
 import { renderHostHistory } from 'console/services/host-history.js';
 import { renderHostList } from 'console/services/host-list.js';
-import { groupActivity, renderActivityList } from 'console/shared/activity.js';
+import { groupActivity, renderActivityList, toEntries, toneOf } from 'console/shared/activity.js';
 import { ago, HOUR, MINUTE } from './support/clock.js';
 import { activity, instance, lost, reset, sendActivity, sendDeadlock } from './support/events.js';
 import { draw, textOf } from './support/page.js';
@@ -27,6 +27,14 @@ test('a departure that no server saw has only the time at which it was noticed',
   const page = draw(renderHostHistory({ events: [left], absent: [] }, []));
   assert.match(textOf(page.querySelector('tbody')), /noticed at this time/);
   assert.match(textOf(page.querySelector('ol.events')), /noticed at this time/);
+});
+
+test('the end of a client that never announces a stop is not called a loss', () => {
+  const left = { service: 'maps', instance: 'a', address: '10.0.0.1', port: 80, change: 'LEFT', cause: 'EXPIRED', mayBeStop: true, at: Date.now() - MINUTE };
+  const entries = toEntries([left], []);
+  assert.equal(toneOf(entries[0]), 'warn');
+  assert.match(textOf(draw(renderActivityList(entries))), /does not announce a normal stop/);
+  assert.equal(draw(renderServiceChart('maps', new Map(), [left])).querySelector('.bar .gap'), null);
 });
 
 test('the search does not deny the events of an address that a line leaves out', () => {

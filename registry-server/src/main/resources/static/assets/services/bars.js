@@ -44,8 +44,8 @@ const byNumber = new Intl.Collator('en', { numeric: true });
 
 /**
  * Returns the intervals in which an instance was registered, by endpoint: {id, from, to, up, lost}.
- * A new interval begins when the instance goes up or down. An interval is lost if it did not end
- * with a normal stop.
+ * A new interval begins when the instance goes up or down. An interval is lost if its end cannot
+ * have been a normal stop.
  */
 function intervalsByEndpoint(instances, events, earlierEvents, now) {
   const earlierStatus = new Map(earlierEvents.map(({ instance, status }) => [instance, status]));
@@ -68,7 +68,7 @@ function intervalsByEndpoint(instances, events, earlierEvents, now) {
     }
     const previous = intervals.findLast((interval) => interval.id === id);
     if (change === 'LEFT') {
-      Object.assign(previous, { to: at, lost: event.cause !== 'CLOSED' });
+      Object.assign(previous, { to: at, lost: event.cause !== 'CLOSED' && !event.mayBeStop });
     } else if (change === 'JOINED' || previous.up !== up) {
       if (previous) {
         previous.to ??= at;

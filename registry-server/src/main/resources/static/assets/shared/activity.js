@@ -25,6 +25,7 @@ addMessages({
     'activity.leads': 'member {id} leads; member {before} led before',
     'activity.again': 'member {id} leads again',
     'activity.noticed': 'noticed at this time',
+    'activity.mayBeStop': 'this client does not announce a normal stop',
     'activity.estimated': 'the time is an estimate',
     'activity.reading': 'Reading the events …',
     'activity.unread': 'The events could not be read: {reason}',
@@ -60,6 +61,7 @@ addMessages({
     'activity.leads': '成员 {id} 成为 Leader，此前为成员 {before}',
     'activity.again': '成员 {id} 再次成为 Leader',
     'activity.noticed': '所示为发现的时间',
+    'activity.mayBeStop': '该客户端正常停止时不会事先通知',
     'activity.estimated': '所示时间为估计值',
     'activity.reading': '正在读取事件…',
     'activity.unread': '无法读取事件：{reason}',
@@ -113,7 +115,7 @@ export function toneOf(entry) {
   if (cause === 'CLOSED' || isTakenOut) {
     return '';
   }
-  if (change.endsWith('AWAY') && findRecovery(entry)) {
+  if (entry.mayBeStop || (change.endsWith('AWAY') && findRecovery(entry))) {
     return 'warn';
   }
   return TONES[change] ?? 'bad';
@@ -200,6 +202,7 @@ function describeDetails({
   reason,
   failure,
   back,
+  mayBeStop,
 }) {
   const parts = [];
   const isRepeated = count > Math.max(1, placeCount);
@@ -216,6 +219,9 @@ function describeDetails({
   if (cause) {
     const prefix = change === 'UPDATED' ? 'status.' : 'cause.' + change + '.';
     parts.push(t(prefix + cause));
+  }
+  if (mayBeStop) {
+    parts.push(t('activity.mayBeStop'));
   }
   if (cause === 'UNSEEN') {
     parts.push(t('activity.noticed'));
@@ -358,6 +364,7 @@ export function toEntries(events, changes) {
     change: event.change,
     cause: event.change === 'UPDATED' ? event.status : event.cause,
     failure: event.reason,
+    mayBeStop: event.mayBeStop,
     principal: authors.get(event.revision)?.by,
     reason: authors.get(event.revision)?.reason,
     count: 1,
