@@ -1,5 +1,6 @@
 // The confirmation dialog that precedes every change. It describes the change, and shows the error
-// if the server rejects it.
+// if the server rejects it. A request carries what its dialog has shown, and the server answers 412
+// if that has changed. So a dialog shows a copy of the state, and never follows the stream.
 
 import { html, nothing } from './lib.js';
 import { ApiError } from './api.js';
@@ -13,15 +14,19 @@ addMessages({
     'dialog.reason': 'Reason (optional)',
     'dialog.needed': 'Reason (required), for the audit trail',
     'dialog.refused': 'The server refused the request',
+    'dialog.silent': 'The server did not answer.',
     'dialog.failed': 'The server did not answer. The change may have been made. Check that ' +
       'before you try again.',
+    'dialog.changed': 'Nothing was done, because the state has changed. Check it, and decide again.',
   },
   zh: {
     'dialog.cancel': '取消',
     'dialog.reason': '原因（选填）',
     'dialog.needed': '原因（必填，写入审计日志）',
     'dialog.refused': '服务器拒绝了请求',
+    'dialog.silent': '服务器无响应。',
     'dialog.failed': '服务器无响应，更改可能已经生效：重试前请先确认。',
+    'dialog.changed': '状态已变化，未执行任何操作。请核对后重新决定。',
   },
 });
 
@@ -32,19 +37,22 @@ let currentQuestion = null;
 
 /**
  * Asks the operator to confirm an action, and then runs it. If the action fails, the dialog stays
- * open and shows the error. A dialog whose action is still running is not replaced.
+ * open and shows the error. A dialog whose action is still running is not replaced. The title, the
+ * text, the content and the label may be functions.
  * @param question.title the action, phrased as a short question
  * @param question.text the exact effect of the action
- * @param question.content a template with form fields, or a function that returns one
+ * @param question.content a template with form fields
  * @param question.confirm the label of the confirmation button
  * @param question.danger whether the action is destructive
  * @param question.action receives the values of the named fields, and returns a promise
+ * @param question.reload reads the state again after a 412, so that the dialog asks about the new one
  * @param question.canConfirm a function that returns false while there is nothing to confirm
  * @param question.wait the timeout in milliseconds, if the default is too short
  */
 export function openDialog(question) {
   if (!currentQuestion?.busy) {
-    currentQuestion = { ...question, busy: false, error: null, refocus: rememberFocus() };
+    const refocus = rememberFocus();
+    currentQuestion = { ...question, busy: false, error: null, refocus, page: location.hash };
   }
   show();
 }
@@ -65,7 +73,7 @@ function show() {
  * Closes the dialog, unless its action is still running: the user must see whether the change was
  * made.
  */
-function close() {
+export function closeDialog() {
   if (currentQuestion?.busy) {
     return;
   }
@@ -75,6 +83,12 @@ function close() {
   redraw();
   refocus?.();
 }
+
+addEventListener('hashchange', () => {
+  if (currentQuestion && currentQuestion.page !== location.hash) {
+    closeDialog();
+  }
+});
 
 function rejectAfter(wait = DEFAULT_TIMEOUT_MS) {
   return new Promise((_, reject) =>
@@ -90,19 +104,35 @@ async function submit(event) {
   }
   question.busy = true;
   question.error = null;
+  question.outcome = null;
   redraw();
   try {
     const fields = Object.fromEntries(new FormData(event.target));
     await Promise.race([question.action(fields), rejectAfter(question.wait)]);
   } catch (error) {
-    question.error = error;
+    await recordFailure(question, error);
   }
   question.busy = false;
   if (question.error) {
     // Reopen the dialog: browsers always close it if Escape is pressed twice.
     show();
   } else {
-    close();
+    closeDialog();
+  }
+}
+
+/** Records why the action has failed, and reads the state again if it has changed. */
+async function recordFailure(question, error) {
+  question.error = error;
+  if (error.status === 0) {
+    question.outcome = 'unknown';
+  } else if (error.status === 412 && question.reload) {
+    try {
+      await Promise.race([question.reload(error), rejectAfter()]);
+      question.outcome = 'changed';
+    } catch (reloadError) {
+      question.error = reloadError;
+    }
   }
 }
 
@@ -128,11 +158,21 @@ export function renderReasonField(required = false) {
 /**
  * Renders an error from the server, or from a check that the console made before sending a request.
  */
-export function renderError(error) {
+export function renderError(error, withoutAnswer = t('dialog.silent')) {
   return html`<div class="note bad" role="alert">
     ${renderErrorTitle(error)}
-    <p>${error.status === 0 ? t('dialog.failed') : error.message}</p>
+    <p>${error.status === 0 ? withoutAnswer : error.message}</p>
   </div>`;
+}
+
+function renderFailure({ error, outcome }) {
+  if (outcome === 'changed') {
+    return html`<div class="note warn" role="alert">
+      <strong>${t('dialog.changed')}</strong>
+      <p>${error.message}</p>
+    </div>`;
+  }
+  return renderError(error, t(outcome === 'unknown' ? 'dialog.failed' : 'dialog.silent'));
 }
 
 function renderErrorTitle(error) {
@@ -146,15 +186,18 @@ export function renderDialog() {
   if (!currentQuestion) {
     return nothing;
   }
-  const { title, text, content, confirm, danger, busy, error } = currentQuestion;
-  const fields = typeof content === 'function' ? content() : (content ?? nothing);
+  const { danger, busy, error } = currentQuestion;
+  const [title, text, fields, confirm] = ['title', 'text', 'content', 'confirm']
+    .map((name) => currentQuestion[name])
+    .map((part) => (typeof part === 'function' ? part() : part));
   const disabled = busy || currentQuestion.canConfirm?.() === false;
   return html`<dialog class="ask" aria-labelledby="ask-title" @cancel=${onCancel}>
     <form @submit=${submit}>
       <h2 id="ask-title">${title}</h2>
-      ${text ? html`<p>${text}</p>` : nothing} ${fields} ${error ? renderError(error) : nothing}
+      ${text ? html`<p>${text}</p>` : nothing} ${fields}
+      ${error ? renderFailure(currentQuestion) : nothing}
       <div class="buttons">
-        <button type="button" class="quiet" ?disabled=${busy} @click=${close}>
+        <button type="button" class="quiet" ?disabled=${busy} @click=${closeDialog}>
           ${t('dialog.cancel')}
         </button>
         <button class=${danger ? 'danger' : ''} ?disabled=${disabled}>${confirm}</button>
@@ -165,7 +208,7 @@ export function renderDialog() {
 
 function onCancel(event) {
   event.preventDefault();
-  close();
+  closeDialog();
 }
 
 /**
