@@ -4,6 +4,7 @@ import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
 import { link, replaceRoute } from '../router.js';
 import { parseLaneName, liveData, endpointsOf } from '../model.js';
+import { callToneOf, toneOf } from '../services/condition.js';
 import { renderGraph, isNarrow, planGraph } from './drawing.js';
 import { callsFrom, callsTo, describeReportGaps, describeCallProblem } from './reports.js';
 
@@ -28,7 +29,7 @@ function createNode(name, href, id = name) {
   } else if (isMissing) {
     note = t('calls.NO_INSTANCE');
   }
-  return { id, name, href, note, tone: trouble || isMissing ? 'bad' : '' };
+  return { id, name, href, note, tone: callToneOf(name) || toneOf(name) };
 }
 
 /**
@@ -222,11 +223,8 @@ export function summarizeServiceCalls(name) {
   const troubled = calls.filter(
     (call) => isTroubled(call) && (call.caller === name || !parseLaneName(call.caller)),
   );
-  let tone = troubled.length > 0 ? 'warn' : '';
-  if (troubled.some(({ state }) => state !== 'EJECTED')) {
-    tone = 'bad';
-  }
-  return { count: calls.length, tone };
+  const tones = troubled.flatMap(({ service }) => [callToneOf(service), toneOf(service)]);
+  return { count: calls.length, tone: ['bad', 'warn'].find((tone) => tones.includes(tone)) ?? '' };
 }
 
 /** Renders the incoming and outgoing calls for the page of a service. */

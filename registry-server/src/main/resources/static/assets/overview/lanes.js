@@ -42,7 +42,6 @@ addMessages({
 
 const MINUTE = 60_000;
 const TEN_MINUTES = 10 * MINUTE;
-const LONG_WAIT_MS = MINUTE;
 const KINDS = ['services', 'ensemble', 'locks', 'config'];
 
 /** Returns the period to show: the ten minutes that begin at query.from, or else the last hour. */
@@ -78,9 +77,9 @@ function marksByMinute(kind, { from, to }) {
  */
 function lastingProblems(kind) {
   if (kind === 'locks') {
+    const named = new Set(liveData.findings.flatMap((finding) => finding.arguments.locks ?? []));
     return (liveData.locks?.locks ?? [])
-      .filter((entry) => !entry.onlyStandbys)
-      .filter((entry) => entry.waitingSince && Date.now() - entry.waitingSince > LONG_WAIT_MS)
+      .filter((entry) => entry.waitingSince && named.has(entry.name))
       .map((entry) => ({
         from: entry.waitingSince,
         to: Date.now(),

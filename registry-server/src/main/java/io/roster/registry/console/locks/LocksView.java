@@ -89,15 +89,13 @@ record LocksView(boolean available, @Nullable FailureKind trouble, boolean gone,
 	 * milliseconds since the epoch
 	 * @param waitingSince the time at which the first waiter started to wait, in
 	 * milliseconds since the epoch
-	 * @param onlyStandbys {@code true} if all waiters wait on purpose
 	 * @param task the name and the last due time of the scheduled task, if the lock
 	 * stores a task's claims
 	 * @param application the application with the task's last claim, if known
 	 */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Queue(String name, String kind, int holders, int waiters, @Nullable String holder, @Nullable Long heldSince,
-			@Nullable Long waitingSince, @Nullable JsonNode onlyStandbys, @Nullable JsonNode task,
-			@Nullable JsonNode application) {
+			@Nullable Long waitingSince, @Nullable JsonNode task, @Nullable JsonNode application) {
 
 		/**
 		 * The tolerance for comparing timestamps, in milliseconds. The timestamps are
@@ -112,8 +110,7 @@ record LocksView(boolean available, @Nullable FailureKind trouble, boolean gone,
 		boolean isSame(Queue other) {
 			return this.holders == other.holders && this.waiters == other.waiters && this.kind.equals(other.kind)
 					&& Objects.equals(this.holder, other.holder) && isSame(this.heldSince, other.heldSince)
-					&& isSame(this.waitingSince, other.waitingSince)
-					&& Objects.equals(this.onlyStandbys, other.onlyStandbys) && Objects.equals(this.task, other.task)
+					&& isSame(this.waitingSince, other.waitingSince) && Objects.equals(this.task, other.task)
 					&& Objects.equals(this.application, other.application);
 		}
 

@@ -191,7 +191,7 @@ final class LocksWatch {
 			return;
 		}
 		for (String name : namesToPublish) {
-			LocksView.Queue emptyQueue = new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null, null, null, null);
+			LocksView.Queue emptyQueue = new LocksView.Queue(name, "MUTEX", 0, 0, null, null, null, null, null);
 			broadcast("lock", current.getOrDefault(name, emptyQueue));
 		}
 		if (!this.counts.equals(before)) {
@@ -226,8 +226,7 @@ final class LocksWatch {
 		String holder = lock.has("holder") ? lock.path("holder").asString() : null;
 		return new LocksView.Queue(lock.path("name").asString(), lock.path("kind").asString(),
 				lock.path("holders").asInt(), lock.path("waiters").asInt(), holder, toTimestamp(lock.path("heldMs")),
-				toTimestamp(lock.path("waitingMs")), lock.get("onlyStandbys"), lock.get("task"),
-				lock.get("application"));
+				toTimestamp(lock.path("waitingMs")), lock.get("task"), lock.get("application"));
 	}
 
 	private @Nullable Long toTimestamp(JsonNode age) {

@@ -42,6 +42,7 @@ class MissingChrootTests {
 					.untilAsserted(() -> assertThat(api.get("/api/v1/ensemble").body()).contains("chroot-missing",
 							"/company/roster"));
 				assertThat(api.get(READINESS).statusCode()).isEqualTo(503);
+				assertThat(api.get("/api/v1/findings").body()).contains("chroot-missing").doesNotContain("nolocks");
 				client.delete().forPath("/company");
 				client.create().creatingParentsIfNeeded().forPath("/company/roster");
 				await().atMost(BOUND).until(() -> api.get(READINESS).statusCode() == 200);

@@ -14,6 +14,11 @@ import io.roster.discovery.InstanceFormat;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.registry.ApiClient;
 import io.roster.registry.RegistryServerApplication;
+import io.roster.registry.shared.findings.Finding;
+import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Findings;
+import io.roster.registry.shared.findings.FindingsView;
+import io.roster.registry.shared.findings.PartReport;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;
@@ -22,6 +27,7 @@ import org.apache.curator.x.discovery.details.JsonInstanceSerializer;
 import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -54,6 +60,30 @@ class ServiceFindingsTests {
 	static void stop() {
 		app.close();
 		ensemble.close();
+	}
+
+	@Test
+	void aPartThatCannotBeReadIsAFinding() {
+		FindingSource broken = new FindingSource() {
+
+			@Override
+			public String question() {
+				return "Whether the tide is high";
+			}
+
+			@Override
+			public void inspect(PartReport report, @Nullable String authorization) {
+				throw new IllegalStateException("no gauge");
+			}
+
+		};
+		Findings findings = app.getBean(Findings.class);
+		FindingsView view = findings.merge(List.of(findings.inspect(broken, null).join()));
+		assertThat(view.incomplete()).isTrue();
+		assertThat(view.findings()).singleElement().satisfies((finding) -> {
+			assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
+			assertThat(finding.text()).startsWith("Whether the tide is high is unknown: ").endsWith("no gauge");
+		});
 	}
 
 	@Test

@@ -566,7 +566,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 				assertThat(console.page().getByText("ZooKeeper does not answer")).isVisible();
 				assertThat(console.text("Reading the services")).isVisible();
 				console.go("overview");
-				assertThat(console.text("ZooKeeper has not answered for")).isVisible();
+				assertThat(console.text("The server has not read its data from ZooKeeper yet")).isVisible();
 			}
 		}
 	}

@@ -29,6 +29,14 @@ public final class DemoLocks {
 		return lease;
 	}
 
+	/** Joins the queue of a lock as a candidate of a leader election does. */
+	void standBy(String lock, String owner) {
+		URI lease = this.service.resolve("/api/v1/locks/" + lock + "/leases/" + UUID.randomUUID());
+		Http.Answer answer = Http.put(lease, """
+				{"owner":"%s","ttl":"1h","wait":"50ms","metadata":{"roster.standby":"true"}}""".formatted(owner));
+		assertThat(answer.status()).as(answer.body()).isIn(200, 202);
+	}
+
 	/** Stores the claim of a scheduled task. */
 	void claim(String lock, String due) {
 		URI lease = this.service.resolve("/api/v1/locks/" + lock + "/leases/" + UUID.randomUUID());

@@ -9,8 +9,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.assertions.LocatorAssertions;
 import com.microsoft.playwright.options.AriaRole;
 import io.roster.acceptance.Http;
+import io.roster.acceptance.InstalledCommand;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.x.discovery.ServiceDiscovery;
+import org.apache.curator.x.discovery.ServiceDiscoveryBuilder;
+import org.apache.curator.x.discovery.ServiceInstance;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.AfterAll;
@@ -58,7 +66,7 @@ class ServiceTabsIT {
 	void eachTabHasItsOwnUrlAndACountOrAMark() {
 		try (ConsolePage console = open("services/bikesvc")) {
 			assertThat(console.main().locator("nav.tabs a"))
-				.containsText(new String[] { "Instances 3", "Calls 3", "Configuration 0", "Locks 0", "Events 1" });
+				.containsText(new String[] { "Instances 3", "Calls 3", "Configuration 0", "Locks 0", "Events 3" });
 			assertThat(console.tab("Instances")).containsText("needs attention");
 			assertThat(console.tab("Calls")).containsText("needs attention");
 			assertThat(console.tab("Configuration")).not().containsText("needs attention");
@@ -129,21 +137,24 @@ class ServiceTabsIT {
 	}
 
 	@Test
-	void aLongWaitOfTheOverviewMarksTheTabOfItsHolderAndItsWaiter() {
+	void aLongWaitOfTheOverviewMarksTheTabOfItsHolderAndItsWaiter(@TempDir Path folder) throws Exception {
 		DemoLocks locks = new DemoLocks(scene.uri("/"));
 		Awaitility.await().atMost(Chromium.BOUND).untilAsserted(() -> locks.queue("tiles", "maps@vm-1:51"));
+		// The second candidate waits longer than the waiter for the tiles.
+		List.of("first", "second").forEach((candidate) -> locks.standBy("election", candidate));
 		locks.queue("tiles", "consumer@vm-2:52");
 		locks.queue("routes", "gateway@vm-3:53");
 		try (ConsolePage console = open("services/maps")) {
-			console.page().clock().setFixedTime(System.currentTimeMillis());
-			// The test's clock cannot cancel the timers that the page has set before.
-			console.page().reload();
-			assertThat(console.tab("Locks")).hasText("Locks 1");
-
-			console.page().clock().setFixedTime(System.currentTimeMillis() + Duration.ofMinutes(2).toMillis());
-			assertThat(console.tab("Locks")).containsText("needs attention");
+			assertThat(console.tab("Locks")).containsText("needs attention",
+					new LocatorAssertions.ContainsTextOptions().setTimeout(Duration.ofMinutes(3).toMillis()));
 			console.show("overview");
 			assertThat(console.main().locator("ul.attention")).containsText("maps@vm-1:51 holds tiles");
+			assertThat(console.main().locator("ul.attention")).not().containsText("election");
+			assertThat(console.main().locator("rect.lasts:has-text('tiles')")).hasCount(1);
+			assertThat(console.main().locator("rect.lasts:has-text('election')")).hasCount(0);
+			assertThat(new InstalledCommand(folder, scene.uri("/")).run("status").output())
+				.contains("maps@vm-1:51 holds the lock tiles")
+				.doesNotContain("election");
 			console.show("services/consumer");
 			assertThat(console.tab("Locks")).containsText("needs attention");
 			console.show("services/gateway");
@@ -195,6 +206,25 @@ class ServiceTabsIT {
 	}
 
 	@Test
+	void aPlainClientThatHasStoppedIsGreyOnAllPages() throws Exception {
+		String grey = ".pill:not(.good, .warn, .bad)";
+		try (CuratorFramework staying = connect();
+				CuratorFramework leaving = connect();
+				ConsolePage console = open("services")) {
+			registerPlainly(staying, "127.4.7.1");
+			ServiceDiscovery<Void> second = registerPlainly(leaving, "127.4.7.2");
+			assertThat(console.row("plain").first()).containsText("2 of 2 up");
+			second.close();
+			assertThat(console.row("plain").first().locator(grey)).hasText("lacks a few instances");
+			console.show("overview");
+			assertThat(console.main().locator(".finding.notice:has-text('plain')"))
+				.containsText("1 of 2 instances has stopped or died");
+			console.show("hosts?q=127.4.7.");
+			assertThat(console.row("127.4.7.2").locator(grey)).hasText("stopped or died");
+		}
+	}
+
+	@Test
 	void aSickInstanceComesFirstInALongTable() throws Exception {
 		for (int port = 8200; port < 8212; port++) {
 			scene.register("crowd", port);
@@ -214,6 +244,22 @@ class ServiceTabsIT {
 
 	private static Locator link(ConsolePage console, String name) {
 		return console.main().getByRole(AriaRole.LINK, new Locator.GetByRoleOptions().setName(name));
+	}
+
+	private static CuratorFramework connect() {
+		CuratorFramework client = CuratorFrameworkFactory.newClient(scene.connectString(), new RetryOneTime(100));
+		client.start();
+		return client;
+	}
+
+	private static ServiceDiscovery<Void> registerPlainly(CuratorFramework client, String host) throws Exception {
+		ServiceDiscovery<Void> discovery = ServiceDiscoveryBuilder.builder(Void.class)
+			.client(client)
+			.basePath("/services")
+			.thisInstance(ServiceInstance.<Void>builder().name("plain").address(host).port(80).build())
+			.build();
+		discovery.start();
+		return discovery;
 	}
 
 	private static void store(String application, String key, String value) {
