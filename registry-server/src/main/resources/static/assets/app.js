@@ -7,7 +7,7 @@
 import { html, nothing, render } from './lib.js';
 import { addMessages, setLanguage, currentLanguage, formatDuration, t } from './i18n.js';
 import { setRenderer, redraw, state } from './store.js';
-import { link, parseRoute } from './router.js';
+import { isNewVisit, link, parseRoute } from './router.js';
 import { renderCurrentUser, renderSignInForm, startSession } from './session.js';
 import { renderDialog } from './dialog.js';
 import { isFocusLost, rememberFocus } from './focus.js';
@@ -79,6 +79,8 @@ addMessages({
 // - paged is true if each path is a separate page, which opens scrolled to the top.
 // - title(route) returns the subject of the page. The default is the last part of the path.
 const views = { overview, services, hosts, locks, config, ensemble, tree, audit };
+
+const viewOf = ({ view }) => (Object.hasOwn(views, view) ? views[view] : undefined);
 
 const THEME_KEY = 'roster.theme';
 const REDRAW_INTERVAL_MS = 1_000;
@@ -178,7 +180,7 @@ function renderPage() {
   if (state.caller === null) {
     return html`${renderSignInForm()}`;
   }
-  const view = views[state.route.view];
+  const view = viewOf(state.route);
   const subject = view?.title?.(state.route) ?? state.route.parts.at(-1);
   const titleParts = subject ? [subject] : [];
   if (view) {
@@ -210,11 +212,14 @@ function draw() {
 function navigate() {
   const previousRoute = state.route;
   state.route = parseRoute(location.hash);
+  if (isNewVisit()) {
+    state.visit++;
+  }
   const viewChanged = previousRoute?.view !== state.route.view;
   if (viewChanged) {
     currentView?.leave?.();
   }
-  currentView = views[state.route.view];
+  currentView = viewOf(state.route);
   const pageChanged =
     currentView?.paged && String(previousRoute?.parts) !== String(state.route.parts);
   if (viewChanged || pageChanged) {

@@ -1,13 +1,16 @@
 // Maps URL fragments to routes. For example, #/services/bikesvc?tab=metadata has the view
 // 'services', the parts ['bikesvc'] and the query {tab: 'metadata'}.
 
+/** The fragment that a view has set last, or null if the user has gone elsewhere since. */
+let ownHash = null;
+
 export function parseRoute(hash) {
-  const [path, search = ''] = hash.replace(/^#\/?/, '').split('?');
+  const [path, ...search] = hash.replace(/^#\/?/, '').split('?');
   const [view = '', ...parts] = path.split('/').filter(Boolean).map(decode);
   return {
     view: view || 'overview',
     parts,
-    query: Object.fromEntries(new URLSearchParams(search)),
+    query: Object.fromEntries(new URLSearchParams(search.join('?'))),
   };
 }
 
@@ -21,6 +24,7 @@ export function link(view, parts = [], query = {}) {
 /** Navigates to a view, adding an entry to the browser's history. */
 export function navigateTo(view, parts, query) {
   location.hash = link(view, parts, query);
+  ownHash = location.hash;
 }
 
 /**
@@ -29,6 +33,15 @@ export function navigateTo(view, parts, query) {
  */
 export function replaceRoute(view, parts, query) {
   location.replace(link(view, parts, query));
+  ownHash = location.hash;
+}
+
+/** Returns whether the URL that has just changed comes from the user, and not from a view. */
+export function isNewVisit() {
+  if (location.hash !== ownHash) {
+    ownHash = null;
+  }
+  return ownHash === null;
 }
 
 /** Returns a copy of the query with the parameter set, or removed if the value is empty. */

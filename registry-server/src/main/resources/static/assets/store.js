@@ -4,6 +4,8 @@
 export const state = {
   /** The current route: {view, parts, query}. See router.js. */
   route: null,
+  /** Counts the changes of the URL by a link, by the browser's history or in its address bar. */
+  visit: 0,
   /**
    * The current user: {principal, role, credentials}, or null until the server has identified the
    * user.

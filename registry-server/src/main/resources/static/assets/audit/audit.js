@@ -2,6 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { redraw, state } from '../store.js';
 import { replaceRoute } from '../router.js';
 import { principalName, renderAnonymousNote } from '../shared/author.js';
@@ -91,7 +92,12 @@ function renderFilters(query) {
     ${renderSelect('area', AREAS, query.area ?? '')}
     <label>
       ${t('audit.search')}
-      <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${setFilter('q')} />
+      <input
+        type="search"
+        autocomplete="off"
+        .value=${fieldValue(query.q ?? '')}
+        @input=${setFilter('q')}
+      />
     </label>
   </div>`;
 }

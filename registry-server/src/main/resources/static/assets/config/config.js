@@ -2,6 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { callApi, apiPath, secrets } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, navigateTo, replaceRoute } from '../router.js';
@@ -164,7 +165,7 @@ function renderApplications(selected) {
         maxlength="200"
         aria-label=${t('config.search')}
         placeholder=${t('config.search')}
-        .value=${searchText}
+        .value=${fieldValue(searchText)}
         @input=${onSearchInput}
       />
       ${hasRole('operator') ? addButton : nothing}

@@ -2,6 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { redraw } from '../store.js';
 import { link } from '../router.js';
 import { hasRole } from '../session.js';
@@ -76,7 +77,7 @@ function renderFilters(config, all, found, onChanged) {
         autocomplete="off"
         autocapitalize="off"
         spellcheck="false"
-        .value=${viewState.words}
+        .value=${fieldValue(viewState.words)}
         @input=${({ target }) => updateFilter({ words: target.value })}
       />
     </label>

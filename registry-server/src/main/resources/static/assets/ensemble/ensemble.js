@@ -311,11 +311,14 @@ function renderMissingSettings(problem) {
 }
 
 function renderTab(route) {
-  const tab = route.parts[0];
+  const [tab = 'members'] = route.parts;
+  if (!TABS.includes(tab)) {
+    return html`<p class="empty">${t('app.unknown')}</p>`;
+  }
   if (tab === 'simulator') {
     return renderSimulator();
   }
-  const data = tab ? { configuration, elections }[tab] : ensemble;
+  const data = { members: ensemble, configuration, elections }[tab];
   if (!data) {
     if (error) {
       return nothing;

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { callApi } from '../api.js';
 import { redraw } from '../store.js';
 import { replaceRoute } from '../router.js';
@@ -129,7 +130,7 @@ export function enterSimulator({ example, members: encodedMembers }) {
       members = parseMembers(encodedMembers);
     }
   } else {
-    preset = PRESETS[example] ? example : 'fresh';
+    preset = Object.hasOwn(PRESETS, example) ? example : 'fresh';
     members = copyMembers(PRESETS[preset]);
   }
   clearTimeout(timer);
@@ -211,7 +212,7 @@ function renderRow(member) {
       <input
         inputmode="numeric"
         aria-label=${t('sim.epoch', { id: member.id })}
-        .value=${member.epoch}
+        .value=${fieldValue(member.epoch)}
         @input=${edit('epoch')}
       />
     </td>
@@ -220,7 +221,7 @@ function renderRow(member) {
         class="code"
         spellcheck="false"
         aria-label=${t('sim.zxid', { id: member.id })}
-        .value=${member.zxid}
+        .value=${fieldValue(member.zxid)}
         @input=${edit('zxid')}
       />
     </td>

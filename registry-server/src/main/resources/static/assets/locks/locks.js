@@ -2,6 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { callApi, apiPath } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, replaceRoute } from '../router.js';
@@ -82,7 +83,7 @@ export function enter(route) {
   clearInterval(timer);
   // Poll, because a renewal changes the expiry of a lease without changing the queue.
   timer = setInterval(loadQueue, POLL_INTERVAL_MS);
-  searchOwners(route.query.q ?? '');
+  searchOwners(route.query.q?.trim() ?? '');
   loadQueue();
 }
 
@@ -217,7 +218,12 @@ function renderLockList(searchText) {
   return html`<div class="card">
     <label class="find">
       ${t('locks.search')}
-      <input type="search" .value=${searchText} autocomplete="off" @input=${onSearchInput} />
+      <input
+        type="search"
+        .value=${fieldValue(searchText)}
+        autocomplete="off"
+        @input=${onSearchInput}
+      />
     </label>
     <p class="soft" role="status">${summary} ${partialNote}</p>
     ${renderLockTable(found, count)}
@@ -323,7 +329,7 @@ function renderTaskWaiters(loadedQueue) {
 
 export function view(route) {
   // During a search, the results come before the deadlocks.
-  const { q = '' } = route.query;
+  const q = route.query.q?.trim() ?? '';
   const heading = html`<h1>${t('view.locks')}</h1>`;
   if (lockService === null) {
     return html`${heading}

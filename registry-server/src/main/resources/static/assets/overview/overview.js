@@ -2,6 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { redraw } from '../store.js';
 import { link, parseRoute, replaceRoute, withParameter } from '../router.js';
 import * as model from '../model.js';
@@ -265,7 +266,12 @@ function renderActivity(query) {
     </nav>
     <label class="find">
       ${t('overview.find')}
-      <input type="search" autocomplete="off" .value=${query.q ?? ''} @input=${onSearchInput} />
+      <input
+        type="search"
+        autocomplete="off"
+        .value=${fieldValue(query.q ?? '')}
+        @input=${onSearchInput}
+      />
     </label>
     ${renderMatches(query, searchText, found)} ${renderSearchLinks(query, searchText)}
     ${renderMoreButton(found)}
@@ -313,7 +319,14 @@ function renderKindFilter(query, kind) {
   >`;
 }
 
-export function view({ query }) {
+/** Drops the parameters of a URL that name no period or no kind. */
+function validQuery({ from = '', kind, ...others }) {
+  const isTime = /^\d{1,13}$/.test(from);
+  return { ...others, ...(isTime && { from }), ...(KINDS.includes(kind) && { kind }) };
+}
+
+export function view(route) {
+  const query = validQuery(route.query);
   return html`<h1>${t('view.overview')}</h1>
     <div class="cards key-figures">
       ${renderCard('services', renderServiceFigures())}

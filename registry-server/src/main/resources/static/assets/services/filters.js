@@ -3,6 +3,7 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { link, replaceRoute, withParameter } from '../router.js';
 import { state } from '../store.js';
 import { endpointMatches, wordsOf } from './search.js';
@@ -44,7 +45,7 @@ export function renderFilters(rows, found, query) {
         placeholder=${t('instance.filter')}
         autocomplete="off"
         spellcheck="false"
-        .value=${query.q ?? ''}
+        .value=${fieldValue(query.q ?? '')}
         @input=${({ target }) => setParameter('q', target.value)}
       />
       <span class="soft" role="status">${isFiltered ? summary : nothing}</span>

@@ -2,6 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, formatTime, t } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { link, replaceRoute, withParameter } from '../router.js';
 import { redraw } from '../store.js';
 import { liveData } from '../model.js';
@@ -115,7 +116,7 @@ export function renderHostList(hosts, query, departures = []) {
       ${t('hosts.search')}
       <input
         type="search"
-        .value=${query.q ?? ''}
+        .value=${fieldValue(query.q ?? '')}
         autocomplete="off"
         spellcheck="false"
         @input=${onInput}

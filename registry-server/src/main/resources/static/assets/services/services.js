@@ -2,6 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { addMessages, currentLanguage, formatDuration, t, formatTime } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { link, replaceRoute } from '../router.js';
 import { vanishedServices, liveData, lanesByService, endpointsByService } from '../model.js';
 import {
@@ -139,7 +140,7 @@ function renderServiceList(searchText) {
         ${t('services.search')}
         <input
           type="search"
-          .value=${searchText}
+          .value=${fieldValue(searchText)}
           placeholder=${t('services.example')}
           autocomplete="off"
           spellcheck="false"

@@ -2,6 +2,7 @@
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
+import { fieldValue } from '../focus.js';
 import { callApi } from '../api.js';
 import { redraw, state as page } from '../store.js';
 import { replaceRoute } from '../router.js';
@@ -83,7 +84,7 @@ export function renderSearchField() {
       name="find"
       autocomplete="off"
       spellcheck="false"
-      .value=${searchText}
+      .value=${fieldValue(searchText)}
       @input=${onSearchInput}
     />
   </label>`;
