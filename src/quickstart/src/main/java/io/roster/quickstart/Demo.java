@@ -18,8 +18,6 @@ import io.roster.quickstart.Readiness.Check;
  */
 final class Demo {
 
-	private static final Duration READY_TIMEOUT = Duration.ofMinutes(3);
-
 	private final DemoLock lock;
 
 	private final DemoFolder folder;
@@ -55,8 +53,8 @@ final class Demo {
 
 	/**
 	 * Prepares the folder, unpacks the jars, starts all members and applications, waits
-	 * up to three minutes until they are ready, and prints their addresses. While
-	 * waiting, starts printing changes of the members' roles and of the registrations.
+	 * until they are ready, and prints their addresses. While waiting, starts printing
+	 * changes of the members' roles and of the registrations.
 	 * @param archiveClasses whether to write a class archive in the background, which
 	 * speeds up the next start
 	 * @throws DemoException if a jar is missing, a port is in use, or a process does not
@@ -84,9 +82,9 @@ final class Demo {
 		}
 		this.ensembleWatch.start();
 		readiness.await(List.of(new Check("the members have a quorum", this.ensembleWatch::hasQuorum)),
-				this.demoProcesses.all(), READY_TIMEOUT);
+				this.demoProcesses.all());
 		this.rosterWatch.start(this.ports.connectString());
-		readiness.await(createReadinessChecks(applications), this.demoProcesses.all(), READY_TIMEOUT);
+		readiness.await(createReadinessChecks(applications), this.demoProcesses.all());
 		this.console.print(readyText(readiness.elapsed()));
 		if (archiveClasses) {
 			this.classArchive.write();

@@ -13,6 +13,14 @@ final class Readiness {
 
 	private static final long PAUSE_MS = 200;
 
+	/** The longest wait in which no check passes and no process writes to its log. */
+	private static final Duration MAX_SILENCE = Duration.ofMinutes(3);
+
+	/** A process that retries forever also writes to its log. */
+	private static final Duration MAX_WAIT = Duration.ofMinutes(20);
+
+	private static final Duration REMINDER_INTERVAL = Duration.ofMinutes(1);
+
 	private final LongSupplier ticker;
 
 	private final Console console;
@@ -30,22 +38,44 @@ final class Readiness {
 	 * polled one at a time, because polling takes CPU time away from the starting
 	 * processes.
 	 * @param processes the processes that must stay alive during the wait
-	 * @param timeout the timeout, measured from the creation of this object
-	 * @throws DemoException if a check fails and a process has exited or the timeout has
-	 * elapsed; the message describes what is missing
+	 * @throws DemoException if a check fails and a process has exited, the processes make
+	 * no progress, or the longest wait has elapsed; the message describes what is missing
 	 */
-	void await(List<Check> checks, List<DemoProcess> processes, Duration timeout) throws InterruptedException {
+	void await(List<Check> checks, List<DemoProcess> processes) throws InterruptedException {
 		for (Check check : checks) {
-			while (!check.condition().isMet()) {
-				processes.forEach(Readiness::requireAlive);
-				if (elapsed().compareTo(timeout) > 0) {
-					throw new DemoException(
-							"Not ready after " + timeout.toSeconds() + " s; missing: " + describeFailingChecks(checks));
-				}
-				TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
-			}
+			await(check, checks, processes);
 			this.console.printEvent(check.description());
 		}
+	}
+
+	private void await(Check check, List<Check> checks, List<DemoProcess> processes) throws InterruptedException {
+		long logged = sizeOfLogs(processes);
+		Duration progressAt = elapsed();
+		Duration remindedAt = progressAt;
+		while (!check.condition().isMet()) {
+			processes.forEach(Readiness::requireAlive);
+			Duration now = elapsed();
+			long loggedNow = sizeOfLogs(processes);
+			if (loggedNow != logged) {
+				logged = loggedNow;
+				progressAt = now;
+			}
+			boolean isSilent = now.minus(progressAt).compareTo(MAX_SILENCE) > 0;
+			if (isSilent || now.compareTo(MAX_WAIT) > 0) {
+				String silence = isSilent ? ", and no progress for " + MAX_SILENCE.toSeconds() + " s" : "";
+				throw new DemoException("Not ready after " + now.toSeconds() + " s" + silence + "; missing: "
+						+ describeFailingChecks(checks));
+			}
+			if (now.minus(remindedAt).compareTo(REMINDER_INTERVAL) >= 0) {
+				remindedAt = now;
+				this.console.printEvent("still starting after " + now.toSeconds() + " s");
+			}
+			TimeUnit.MILLISECONDS.sleep(PAUSE_MS);
+		}
+	}
+
+	private static long sizeOfLogs(List<DemoProcess> processes) {
+		return processes.stream().mapToLong((process) -> process.log().toFile().length()).sum();
 	}
 
 	private static String describeFailingChecks(List<Check> checks) throws InterruptedException {
