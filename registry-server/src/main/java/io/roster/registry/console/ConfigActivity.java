@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 import java.util.function.Predicate;
 
 import io.roster.registry.config.ConfigChange;
-import io.roster.registry.shared.changes.ChangeLogEntry;
+import io.roster.registry.shared.changes.ShortValues;
 import lombok.RequiredArgsConstructor;
 
 /**
@@ -54,9 +54,9 @@ final class ConfigActivity {
 
 	private static ActivityEvent toActivityEvent(ConfigChange change) {
 		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
+		ShortValues values = ShortValues.of(change.key(), change.before(), change.value());
 		return new ActivityEvent(Activity.CONFIG, List.of(change.application(), change.key()), type, null, null,
-				change.at(), change.by(), change.reason(), null, ChangeLogEntry.truncate(change.before()),
-				ChangeLogEntry.truncate(change.value()));
+				change.at(), change.by(), change.reason(), null, values.before(), values.value());
 	}
 
 }

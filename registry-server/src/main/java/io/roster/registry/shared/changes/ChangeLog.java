@@ -112,6 +112,16 @@ public class ChangeLog {
 	}
 
 	/**
+	 * Returns the time before which the {@link Retention} may have dropped changes, or
+	 * {@code null} if it has dropped none.
+	 */
+	@Nullable Instant completeSince() {
+		List<Node> records = this.journal.latest();
+		Stat oldestCertain = (records.size() >= RETAINED) ? records.get(RETAINED - 1).stat() : null;
+		return (oldestCertain != null) ? Instant.ofEpochMilli(oldestCertain.getCtime()) : null;
+	}
+
+	/**
 	 * Returns a future that completes when this replica's copy has all changes that
 	 * ZooKeeper has announced to it.
 	 * @return the future

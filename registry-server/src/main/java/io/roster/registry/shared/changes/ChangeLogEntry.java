@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  * @param detail the new status of an instance, or the name of a property
  * @param endpoint the address and port of an instance, if known
  * @param registration the registration of an instance
- * @param before the first 100 characters of a property's previous value, if any
- * @param value the first 100 characters of a property's new value, if any
+ * @param before a property's previous value, if any, as in {@link ShortValues}
+ * @param value a property's new value, if any, as in {@link ShortValues}
  * @param by the name of the caller's principal
  * @param reason the reason, or {@code null} if the caller gave none
  */
@@ -66,8 +66,9 @@ public record ChangeLogEntry(Area area, Action action, String path, @Nullable St
 		else if (before == null) {
 			action = Action.CREATED;
 		}
-		return new ChangeLogEntry(Area.CONFIGURATION, action, path, application, key, null, null, truncate(before),
-				truncate(value), author.by(), author.reason());
+		ShortValues values = ShortValues.of(key, before, value);
+		return new ChangeLogEntry(Area.CONFIGURATION, action, path, application, key, null, null, values.before(),
+				values.value(), author.by(), author.reason());
 	}
 
 	/**

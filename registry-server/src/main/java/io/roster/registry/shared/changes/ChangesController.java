@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.roster.http.access.Role;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
@@ -68,7 +69,7 @@ class ChangesController {
 			.filter((change) -> name == null || belongsTo(change, name))
 			.filter((change) -> isRecent.test(change.at()))
 			.limit(maxResults)
-			.toList());
+			.toList(), this.log.completeSince());
 	}
 
 	private static boolean belongsTo(ChangeView change, String name) {
@@ -80,11 +81,15 @@ class ChangesController {
 	 * The response body with a list of changes.
 	 */
 	@Schema(name = "Changes", description = "Changes of operators.")
-	record ChangesView(@Schema(description = "The latest first") List<ChangeView> changes) implements Maskable {
+	record ChangesView(@Schema(description = "The latest first") List<ChangeView> changes, @Schema(
+			description = "Changes before this time may have been dropped. Missing if none was") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Instant completeSince)
+			implements
+				Maskable {
 
 		@Override
 		public ChangesView maskedFor(SecretAccess access) {
-			return new ChangesView(this.changes.stream().map((change) -> change.maskedFor(access)).toList());
+			return new ChangesView(this.changes.stream().map((change) -> change.maskedFor(access)).toList(),
+					this.completeSince);
 		}
 
 	}

@@ -32,6 +32,7 @@ class LargeStepTests extends AbstractServerTests {
 		String instance = "/api/v1/services/patched/instances/" + this.nodes.add("patched", 9001);
 		String drain = ApiClient.body("status", "DRAINING", "reason", "kernel update");
 		await().atMost(Duration.ofSeconds(30)).until(() -> this.api.send("PATCH", instance, drain).statusCode() == 200);
+		assertThat(this.api.json("/api/v1/changes").has("completeSince")).isFalse();
 		String values = IntStream.range(0, 400)
 			.mapToObj("{\"key\":\"k%d\",\"value\":\"1\"}"::formatted)
 			.collect(Collectors.joining(",", "{\"changes\":[", "]}"));
@@ -45,6 +46,8 @@ class LargeStepTests extends AbstractServerTests {
 		});
 		assertThat(this.api.json("/api/v1/changes?area=INSTANCE").findValuesAsString("reason"))
 			.containsExactly("kernel update");
+		assertThat(this.api.json("/api/v1/changes?area=INSTANCE").get("completeSince"))
+			.isEqualTo(this.api.json("/api/v1/changes?name=b").at("/changes/0/at"));
 		Problems.assertProblem(this.api.get("/api/v1/changes?area=hosts"), 400, "invalid-request");
 	}
 
