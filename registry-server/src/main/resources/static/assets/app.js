@@ -258,7 +258,7 @@ function hasDarkTheme(root) {
   return matchMedia('(prefers-color-scheme: dark)').matches;
 }
 
-function onStreamStatus(status) {
+function onStreamStatus(status, error) {
   if (status === 'live') {
     model.onStreamStart();
   } else if (status === 'lost') {
@@ -269,6 +269,9 @@ function onStreamStatus(status) {
   if (state.connection.status !== status && !isRetry) {
     state.connection = { status, since: Date.now() };
     redraw();
+  }
+  if (status === 'lost') {
+    state.connection.error = error;
   }
 }
 

@@ -16,6 +16,7 @@ export const liveData = {
   freshness: { stale: false, ageMs: 0, at: Date.now() },
   /** The activity entries, newest first. Each entry summarizes similar events. */
   activity: [],
+  hasReceivedActivity: false,
   /** The activity entries about instances, by service. */
   byService: new Map(),
   ensemble: null,
@@ -144,6 +145,7 @@ const handlers = {
     evictOlderThan(departures, DEPARTURE_MEMORY_MS, ({ at }) => at);
   },
   activity({ changed, gone }) {
+    liveData.hasReceivedActivity = true;
     gone.forEach((id) => activityById.delete(id));
     for (const entry of changed) {
       activityById.set(entry.id, {
@@ -266,12 +268,15 @@ function evictOlderThan(map, maxAge, timeOf) {
   }
 }
 
+/** Returns whether the activity is known. A server without its data sends an empty one. */
+export const knowsActivity = () => liveData.loaded && liveData.hasReceivedActivity;
+
 /** Returns whether an instance joined within the last few seconds. */
 export function isNew(id) {
   return Date.now() - (arrivals.get(id) ?? 0) < HIGHLIGHT_MS;
 }
 
-const isInLastHour = ({ at }) => Date.now() - at < HOUR;
+export const isInLastHour = ({ at }) => Date.now() - at < HOUR;
 
 /** Returns the endpoints of a service that come and go: {place, times, since, cause}. */
 export function flappingEndpoints(service) {

@@ -13,6 +13,7 @@ export const state = {
   caller: null,
   /**
    * The status of the stream ('connecting', 'live' or 'lost'), and its start in epoch milliseconds.
+   * A lost stream may have an error.
    */
   connection: { status: 'connecting', since: Date.now() },
 };

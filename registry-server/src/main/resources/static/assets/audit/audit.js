@@ -5,8 +5,17 @@ import { t, formatTime } from '../i18n.js';
 import { fieldValue } from '../focus.js';
 import { redraw, state } from '../store.js';
 import { replaceRoute } from '../router.js';
+import { containsWords, wordsOf } from '../services/search.js';
 import { principalName, renderAnonymousNote } from '../shared/author.js';
-import { loadRecords, allRecords, foldSteps, lockAuditError } from './records.js';
+import {
+  allRecords,
+  changesError,
+  completeSince,
+  foldSteps,
+  kindOf,
+  loadRecords,
+  lockAuditError,
+} from './records.js';
 import '../shared/service-messages.js';
 import './messages.js';
 
@@ -31,7 +40,7 @@ let timer = null;
 const openSteps = new Set();
 
 async function reload() {
-  await loadRecords().catch(() => {});
+  await loadRecords();
   loaded = true;
   redraw();
 }
@@ -57,15 +66,23 @@ export function onEvent(event) {
   }
 }
 
-function matches(record, { show = 'operators', area = '', q = '' }) {
-  const matchesKind = show === 'operators' ? record.operator : record.what === show;
-  const matchesArea = area === '' || record.area === area;
-  return (show === 'all' || matchesKind) && matchesArea && (q === '' || contains(record, q));
+/** Returns the choices of the two lists. A URL may have others, which do not count. */
+function selectionOf({ show, area }) {
+  return {
+    show: SHOW_OPTIONS.includes(show) ? show : 'operators',
+    area: AREAS.includes(area) ? area : '',
+  };
 }
 
-function contains({ subject, detail, by, reason }, text) {
-  const texts = [subject, detail, by, reason].filter(Boolean).join('\n');
-  return texts.toLowerCase().includes(text.toLowerCase());
+function isSelected(record, { show, area }) {
+  return (show === 'all' || kindOf(record) === show) && (area === '' || record.area === area);
+}
+
+/** A search finds the words that a row shows, in the language of the page. */
+function matches(record, words) {
+  const { subject, detail, by, reason, what, area } = record;
+  const status = area === 'INSTANCE' && detail ? t('status.' + detail) : '';
+  return containsWords([subject, detail, status, by, reason, t('audit.did.' + what)], words);
 }
 
 function renderFilters(query) {
@@ -81,15 +98,15 @@ function renderFilters(query) {
       <select @change=${setFilter(name)}>
         ${options.map(
           (option) =>
-            html` <option value=${option} ?selected=${option === chosen}>
+            html` <option value=${option} .selected=${option === chosen}>
               ${t('audit.' + name + '.' + (option || 'all'))}
             </option>`,
         )}
       </select>
     </label>`;
   return html`<div class="filters">
-    ${renderSelect('show', SHOW_OPTIONS, query.show ?? 'operators')}
-    ${renderSelect('area', AREAS, query.area ?? '')}
+    ${renderSelect('show', SHOW_OPTIONS, selectionOf(query).show)}
+    ${renderSelect('area', AREAS, selectionOf(query).area)}
     <label>
       ${t('audit.search')}
       <input
@@ -151,7 +168,7 @@ function renderConfigurationStep(step) {
   const otherSubject = (entry) => (entry.subject === step.subject ? '' : entry.subject);
   const renderEntry = (entry) =>
     html`<li>
-      <a href=${entry.href}>${entry.detail}</a>
+      <a href=${entry.href}>${entry.detail}</a>${renderHiddenDifference(entry)}
       <small>${t('audit.did.' + entry.what)} ${otherSubject(entry)}</small>
     </li>`;
   const summaryKey = step.stepMayBeCut ? 'audit.step.cut' : 'audit.step';
@@ -173,7 +190,11 @@ function describeDetail(record) {
   if (record.area === 'INSTANCE' && record.detail) {
     return t('status.' + record.detail);
   }
-  return record.detail ?? '–';
+  return html`${record.detail ?? '–'}${renderHiddenDifference(record)}`;
+}
+
+function renderHiddenDifference({ hidesDifference }) {
+  return hidesDifference ? html` <small>${t('audit.hidden')}</small>` : nothing;
 }
 
 const COLUMNS = ['at', 'what', 'subject', 'detail', 'by', 'reason'];
@@ -213,21 +234,46 @@ function recordKey(record) {
 }
 
 export function view({ query }) {
-  const found = foldSteps(allRecords().filter((record) => matches(record, query)));
+  const selection = selectionOf(query);
+  const words = wordsOf(query.q ?? '');
+  const selected = allRecords().filter((record) => isSelected(record, selection));
+  const matching = words.length > 0 ? selected.filter((each) => matches(each, words)) : selected;
+  const found = foldSteps(matching);
   return html`<h1>${t('view.audit')}</h1>
     <p class="soft">${t('audit.about')}</p>
-    ${renderAnonymousNote()} ${renderLockAuditError()}
-    <div class="card">${renderFilters(query)} ${renderRecords(found)}</div>`;
+    ${renderAnonymousNote()} ${renderChangesError()} ${renderLockAuditError()}
+    <div class="card">
+      ${renderFilters(query)} ${renderDroppedNote(selection)} ${renderRecords(found)}
+    </div>`;
+}
+
+function renderDroppedNote(selection) {
+  const since = completeSince((record) => isSelected(record, selection));
+  if (since === 0) {
+    return nothing;
+  }
+  return html`<p class="soft">${t('audit.dropped', { at: formatTime(since) })}</p>`;
+}
+
+function renderChangesError() {
+  if (!changesError) {
+    return nothing;
+  }
+  const text = t('audit.nochanges', { reason: changesError.message });
+  return html`<p class="note bad" role="alert">${text}</p>`;
 }
 
 function renderRecords(found) {
   if (!loaded) {
     return html`<p class="empty reading">${t('audit.reading')}</p>`;
   }
-  if (found.length === 0) {
-    return html`<p class="empty">${t('audit.none')}</p>`;
+  if (found.length > 0) {
+    return renderTable(found);
   }
-  return renderTable(found);
+  if (changesError) {
+    return nothing;
+  }
+  return html`<p class="empty">${t(lockAuditError ? 'audit.none.nolocks' : 'audit.none')}</p>`;
 }
 
 function renderLockAuditError() {

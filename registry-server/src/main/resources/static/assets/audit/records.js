@@ -6,7 +6,9 @@ import { displayLockName } from '../model.js';
 import { link } from '../router.js';
 import { normalizeHost } from '../services/search.js';
 
-const MAX_LOCK_RECORDS = 2_000;
+/** The lock service keeps this many actions of operators, grants and expiries. */
+const LOCK_RECORDS_PER_KIND = 1_000;
+const TIMEOUT_MS = 30_000;
 /** The server keeps this many of the latest changes. Of an older step, it keeps only ten. */
 const COMPLETE_CHANGES = 1_000;
 const MAX_CHANGES = 11_000;
@@ -15,6 +17,10 @@ const MAX_UNFOLDED_RECORDS = 3;
 
 /** The error from loading the lock service's audit trail, or null. */
 export let lockAuditError = null;
+/** The error from loading the changes, or null. */
+export let changesError = null;
+/** The time before which the server may have dropped changes, or 0. */
+let changesCompleteSince = 0;
 let pendingLoad = null;
 let lockRecords = [];
 let changeRecords = [];
@@ -34,13 +40,26 @@ export function loadRecords() {
 }
 
 async function loadBothSources() {
-  await Promise.all([loadChanges(), loadLocks()]);
+  [changesError, lockAuditError] = await Promise.all([loadChanges(), loadLocks()].map(errorOf));
   records = [...lockRecords, ...changeRecords].sort((a, b) => b.at - a.at);
 }
 
+async function errorOf(load) {
+  try {
+    await load;
+    return null;
+  } catch (error) {
+    return error;
+  }
+}
+
+/** A request that never ended would stop all later loads. */
+const get = (path) => callApi('GET', path, { signal: AbortSignal.timeout(TIMEOUT_MS) });
+
 /** Loads the latest changes. The many older ones are loaded only if the latest ones are new. */
 async function loadChanges() {
-  const { changes: latest } = await callApi('GET', 'changes?limit=' + COMPLETE_CHANGES);
+  const { changes: latest, completeSince } = await get('changes?limit=' + COMPLETE_CHANGES);
+  changesCompleteSince = completeSince ? Date.parse(completeSince) : 0;
   const json = JSON.stringify(latest);
   if (json === loadedChanges) {
     return;
@@ -55,24 +74,46 @@ async function loadChanges() {
 }
 
 async function loadAllChanges() {
-  return (await callApi('GET', 'changes?limit=' + MAX_CHANGES)).changes;
+  return (await get('changes?limit=' + MAX_CHANGES)).changes;
 }
 
 async function loadLocks() {
-  try {
-    for (let more = true; more;) {
-      const query = lockRecords.length > 0 ? '?after=' + lockRecords[0].revision : '';
-      const page = await callApi('GET', 'lock-service/audit' + query);
-      lockRecords = [...page.records.map(fromLockRecord).reverse(), ...lockRecords].slice(
-        0,
-        MAX_LOCK_RECORDS,
-      );
-      more = page.more;
-    }
-    lockAuditError = null;
-  } catch (error) {
-    lockAuditError = error;
+  for (let more = true; more;) {
+    const query = lockRecords.length > 0 ? '?after=' + lockRecords[0].revision : '';
+    const page = await get('lock-service/audit' + query);
+    lockRecords = latestOfEachKind([...page.records.map(fromLockRecord).reverse(), ...lockRecords]);
+    more = page.more;
   }
+}
+
+/** Returns the kind of a record: 'operators', 'GRANTED' or 'EXPIRED'. */
+export const kindOf = ({ operator, what }) => (operator ? 'operators' : what);
+
+/** Frequent grants must not displace what operators did. */
+function latestOfEachKind(newestFirst) {
+  const counts = {};
+  return newestFirst.filter((record) => {
+    const kind = kindOf(record);
+    counts[kind] = (counts[kind] ?? 0) + 1;
+    return counts[kind] <= LOCK_RECORDS_PER_KIND;
+  });
+}
+
+/**
+ * Returns the time before which records may have been dropped, or 0 if none were.
+ * @param isWanted selects the records by their fields area, operator and what
+ */
+export function completeSince(isWanted) {
+  const oldestOfFullKinds = [...Map.groupBy(lockRecords, kindOf).values()]
+    .map((ofKind) => ofKind[LOCK_RECORDS_PER_KIND - 1])
+    .filter(Boolean);
+  const changeLimits = Object.keys(HREFS).map((area) => ({
+    area,
+    operator: true,
+    at: changesCompleteSince,
+  }));
+  const limits = [...oldestOfFullKinds, ...changeLimits].filter(isWanted);
+  return Math.max(0, ...limits.map(({ at }) => at));
 }
 
 /**
@@ -123,6 +164,7 @@ function fromChange(change) {
     area,
     subject,
     detail: detail && [detail, values].filter(Boolean).join(': '),
+    hidesDifference: before === value && Boolean(change.masked || value?.endsWith('…')),
     href: HREFS[area](change),
     reversal: change.reversal,
     by,

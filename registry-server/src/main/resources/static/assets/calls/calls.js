@@ -5,6 +5,7 @@ import { t } from '../i18n.js';
 import { link, replaceRoute } from '../router.js';
 import { parseLaneName, liveData, endpointsOf } from '../model.js';
 import { callToneOf, toneOf } from '../services/condition.js';
+import { renderPending } from '../shared/pending.js';
 import { renderGraph, isNarrow, planGraph } from './drawing.js';
 import { callsFrom, callsTo, describeReportGaps, describeCallProblem } from './reports.js';
 
@@ -116,13 +117,12 @@ function defaultCentre(names) {
 }
 
 function renderCard(content, tool = nothing) {
-  const placeholder = html`<p class="soft">${t('overview.unknown')}</p>`;
   return html`<section class="card calls" aria-labelledby="calls">
     <div class="title">
       <h2 id="calls">${t('calls.title')}</h2>
       ${tool}
     </div>
-    ${liveData.calls.loaded ? content : placeholder}${renderReportGaps()}
+    ${liveData.calls.loaded ? content : renderPending()}${renderReportGaps()}
   </section>`;
 }
 

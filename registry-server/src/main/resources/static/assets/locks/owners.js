@@ -18,6 +18,7 @@ let locksByName = new Map();
 let count = 0;
 let taskCount = 0;
 let answered = false;
+let error = null;
 let timer = null;
 let pollIntervalMs = POLL_INTERVAL_MS;
 
@@ -34,6 +35,7 @@ export function searchOwners(text, intervalMs = POLL_INTERVAL_MS) {
     count = 0;
     taskCount = 0;
     answered = false;
+    error = null;
     clearTimeout(timer);
     timer = text ? setTimeout(runSearch, DEBOUNCE_MS) : null;
   }
@@ -43,10 +45,15 @@ async function runSearch() {
   const text = searchText;
   // If the request fails, the view still matches the locks by name.
   const path = 'lock-service/locks?search=' + encodeURIComponent(text);
-  const answer = await callApi('GET', path).catch(() => null);
+  let failure = null;
+  const answer = await callApi('GET', path).catch((caught) => {
+    failure = caught;
+    return null;
+  });
   const { locks, all } = answer ?? { locks: [] };
   if (text === searchText) {
     answered = answer !== null;
+    error = failure;
     ownersByLock = new Map(
       locks.map(({ name, holders, match }) => [
         name,
@@ -78,6 +85,9 @@ export const hasOwner = (lock) => ownersByLock.has(lock);
 
 /** Returns whether the last request of the search has succeeded. */
 export const isAnswered = () => answered;
+
+/** Returns the error of the last request of the search, or null. */
+export const searchError = () => error;
 
 /** Returns the matching owner of a lock with its queue position, if any: {owner, place}. */
 export const matchedOwner = (lock) => ownersByLock.get(lock);

@@ -3,11 +3,19 @@
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
+import { renderError } from '../dialog.js';
 import { link } from '../router.js';
 import { liveData } from '../model.js';
 import { renderDeadlock } from './deadlock.js';
 import { renderLocks, renderUnavailable } from './locks.js';
-import { foundCount, foundLocks, isAnswered, matchedOwner, searchOwners } from './owners.js';
+import {
+  foundCount,
+  foundLocks,
+  isAnswered,
+  matchedOwner,
+  searchError,
+  searchOwners,
+} from './owners.js';
 import './messages.js';
 
 addMessages({
@@ -100,6 +108,9 @@ export function summarize() {
 export function render() {
   if (liveData.locks?.available === false) {
     return renderUnavailable(liveData.locks);
+  }
+  if (searchError()) {
+    return renderError(searchError());
   }
   if (openService === null || !isAnswered()) {
     return html`<p class="empty reading">${t('locks.loading')}</p>`;

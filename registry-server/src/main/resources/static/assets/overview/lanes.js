@@ -4,8 +4,9 @@
 import { html, nothing, svg } from '../lib.js';
 import { addMessages, formatClock, formatRange, t, formatTime } from '../i18n.js';
 import { link } from '../router.js';
-import { displayLockName, findRecovery, liveData } from '../model.js';
+import { displayLockName, findRecovery, knowsActivity, liveData } from '../model.js';
 import { renderLegend, toneOf, worstTone } from '../shared/activity.js';
+import { renderPending } from '../shared/pending.js';
 
 addMessages({
   en: {
@@ -176,7 +177,7 @@ export function renderActivityChart(query) {
   if (!from && KINDS.every((kind) => isTrackEmpty(kind, period))) {
     return html`<section class="card one-line" aria-labelledby="lanes">
       <h2 id="lanes">${heading}</h2>
-      <p class="soft">${t('lanes.none')}</p>
+      ${knowsActivity() ? html`<p class="soft">${t('lanes.none')}</p>` : renderPending()}
     </section>`;
   }
   return html`<section class="card" aria-labelledby="lanes">

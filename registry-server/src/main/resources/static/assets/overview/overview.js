@@ -6,13 +6,15 @@ import { fieldValue } from '../focus.js';
 import { redraw } from '../store.js';
 import { link, parseRoute, replaceRoute, withParameter } from '../router.js';
 import * as model from '../model.js';
-import { displayLockName, liveData } from '../model.js';
+import { displayLockName, knowsActivity, liveData } from '../model.js';
 import { findProblems, loadWarnings } from './attention.js';
 import { renderActivityChart, selectedPeriod } from './lanes.js';
 import { renderCallGraph } from '../calls/calls.js';
 import { isPlanned } from '../services/planned.js';
+import { containsWords, wordsOf } from '../services/search.js';
 import { renderActivityList, groupActivity, namesAllPlaces } from '../shared/activity.js';
 import { membersInState, memberLabel, quorumKey, countVoters } from '../shared/members.js';
+import { renderPending } from '../shared/pending.js';
 import '../shared/ensemble-messages.js';
 import '../shared/service-messages.js';
 
@@ -145,7 +147,7 @@ function renderServiceFigures() {
   const down = outages.length;
   const lost = outages.filter(({ subject }) => model.endpointsOf(subject).length === 0).length;
   if (!liveData.loaded) {
-    return html`<p class="soft">${t('overview.unknown')}</p>`;
+    return renderPending();
   }
   const drained = instances.filter(isPlanned).length;
   const isDegraded = ({ kind }) => ['degraded', 'flapping'].includes(kind);
@@ -160,7 +162,7 @@ function renderServiceFigures() {
 
 function renderEnsembleFigures() {
   if (liveData.ensemble === null) {
-    return html`<p class="soft">${t('overview.unknown')}</p>`;
+    return renderPending();
   }
   const { members, quorum } = liveData.ensemble;
   const { all, there, serving } = countVoters(members);
@@ -196,7 +198,7 @@ function ensembleTone(quorum, all, serving) {
 
 function renderLockFigures() {
   if (liveData.locks === null) {
-    return html`<p class="soft">${t('overview.unknown')}</p>`;
+    return renderPending();
   }
   const { available, reason, counts } = liveData.locks;
   if (!available) {
@@ -240,22 +242,22 @@ function filterActivity(query, searchText) {
   if (query.kind) {
     entries = entries.filter((entry) => entry.kind === query.kind);
   }
+  const words = wordsOf(searchText);
   const matchesSearch = (entry) => {
     const subject = entry.kind === 'locks' ? entry.subject.map(displayLockName) : entry.subject;
-    const texts = [...subject, ...Object.keys(entry.places), entry.principal ?? ''];
-    return texts.some((text) => text.toLowerCase().includes(searchText));
+    return containsWords([...subject, ...Object.keys(entry.places), entry.principal], words);
   };
   return groupActivity(entries.filter(matchesSearch));
 }
 
 function renderActivity(query) {
-  if (liveData.activity.length === 0 && !query.q) {
+  if (liveData.activity.length === 0 && (!query.q || !knowsActivity())) {
     return html`<section class="card one-line" aria-labelledby="happened">
       <h2 id="happened">${t('overview.happened')}</h2>
-      ${renderActivityList([])}
+      ${knowsActivity() ? renderActivityList([]) : renderPending()}
     </section>`;
   }
-  const searchText = (query.q ?? '').toLowerCase();
+  const searchText = (query.q ?? '').trim();
   const found = filterActivity(query, searchText);
   const onSearchInput = ({ target }) =>
     replaceRoute('overview', [], withParameter(query, 'q', target.value));

@@ -10,7 +10,14 @@ import { renderAuthor } from '../shared/author.js';
 import { pillTone } from '../shared/findings.js';
 import { vanishedHosts } from './host-history.js';
 import { isPlanned } from './planned.js';
-import { instancesOnHost, normalizeHost, rowsOf, sortByHost } from './search.js';
+import {
+  containsWords,
+  instancesOnHost,
+  normalizeHost,
+  rowsOf,
+  sortByHost,
+  wordsOf,
+} from './search.js';
 
 addMessages({
   en: {
@@ -101,12 +108,12 @@ const byStatus = (a, b) => STATUS_ORDER.indexOf(a.status) - STATUS_ORDER.indexOf
 
 /** Renders the hosts from the server's list and those that have vanished, the troubled first. */
 export function renderHostList(hosts, query, departures = []) {
-  const text = (query.q ?? '').trim().toLowerCase();
+  const words = wordsOf(query.q ?? '');
   const findings = findingsByHost();
   const all = [...hosts.map(toRow), ...[...vanishedHosts(departures)].map(toVanishedRow)].map(
     (row) => withTone(row, findings.get(normalizeHost(row.host))),
   );
-  const rows = sortByHost(all.filter((host) => matches(host, text))).sort(byStatus);
+  const rows = sortByHost(all.filter((host) => matches(host, words))).sort(byStatus);
   const onInput = ({ target }) => {
     rowLimit = PAGE_SIZE;
     replaceRoute('hosts', [], withParameter(query, 'q', target.value));
@@ -140,9 +147,11 @@ function describeCounts(rows) {
   );
 }
 
-function matches({ host, ipAddresses, statusSettings }, text) {
+/** The port of an address does not count. */
+function matches({ host, ipAddresses, statusSettings }, words) {
   const authors = statusSettings.flatMap(({ by, reason }) => [by, reason ?? '']);
-  return [host, ...ipAddresses, ...authors].some((each) => each.toLowerCase().includes(text));
+  const withoutPorts = words.map((word) => word.replace(/^([^:]+):\d+$/, '$1'));
+  return containsWords([host, ...ipAddresses, ...authors], withoutPorts);
 }
 
 function renderTable(rows) {

@@ -42,10 +42,24 @@ export function metadataOf(instance) {
   return Object.entries(instance?.metadata ?? {}).map(([key, value]) => key + '=' + value);
 }
 
-/** Splits a search. The console shows an IPv6 address without the brackets of [::1]:80. */
+/** A URL, which a log may have put in quotes or brackets. Group 1 is its host and port. */
+const URL_IN_LOG = /^\W*[a-z][a-z\d+.:-]*:\/\/(?:[^/@]*@)?((?:\[[^\]]+\]|[\w.-]+)(?::\d+)?)/;
+
+/**
+ * Splits a search. Of a URL, only the host and the port count. The console shows an IPv6 address
+ * without the brackets of [::1]:80.
+ */
 export function wordsOf(text) {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
-  return words.map((word) => word.replace(/^\[(.*:.*)\](?=:\d*$|$)/, '$1'));
+  return words
+    .map((word) => URL_IN_LOG.exec(word)?.[1] ?? word)
+    .map((word) => word.replace(/^\[(.*:.*)\](?=:\d*$|$)/, '$1'));
+}
+
+/** Returns whether each word of a search is part of one of the texts, which may be missing. */
+export function containsWords(texts, words) {
+  const all = texts.join('\n').toLowerCase();
+  return words.every((word) => all.includes(word));
 }
 
 /** Pads the numbers, so that 10.0.0.9 sorts before 10.0.0.10. Faster than a collator. */
@@ -150,7 +164,7 @@ export function instancesOnHost(address) {
  */
 export function searchInstances(text, maxHosts, maxInstances) {
   const words = wordsOf(text);
-  const wantedHost = normalizeHost(text);
+  const wantedHost = normalizeHost(words.join(' '));
   const hosts = new Map();
   let matches = [];
   for (const instance of allInstances()) {
@@ -178,7 +192,7 @@ export function searchInstances(text, maxHosts, maxInstances) {
 }
 
 /** The name of a service only narrows a search. Alone, it finds the service and no instances. */
-function matchesSearch({ id, service, details }, words) {
+export function matchesSearch({ id, service, details }, words) {
   const isInInstance = (word) => details.includes(word) || id === word;
   const isInInstanceOrService = (word) => isInInstance(word) || service.includes(word);
   return words.some(isInInstance) && words.every(isInInstanceOrService);

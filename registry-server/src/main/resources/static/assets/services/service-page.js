@@ -19,6 +19,7 @@ import {
   renderProblemPill,
   toneOf,
 } from './condition.js';
+import { renderDeparturesOr, searchDepartures } from './departures.js';
 import { loadHistory, renderEvents, summarizeEvents } from './events.js';
 import { filterRows, renderFilters } from './filters.js';
 import { renderInstanceTable, renderStatusHelp } from './instances.js';
@@ -26,7 +27,7 @@ import { renderLaneCard } from './lanes.js';
 import { renderMoreButton, rowLimit } from './more.js';
 import { isPlanned } from './planned.js';
 import { renderReserveNotes, renderReservePills } from './reserve.js';
-import { sortByAddress } from './search.js';
+import { sortByAddress, wordsOf } from './search.js';
 import { renderServiceCalls, summarizeServiceCalls } from '../calls/calls.js';
 import { renderFailureNote, describeCallProblem, isSick } from '../calls/reports.js';
 import { parseConfigName } from '../config/application-card.js';
@@ -186,9 +187,13 @@ function renderInstancesOf(name, rows, query) {
   }
   const found = troubleFirst(filterRows(rows, query));
   const table = renderInstanceTable(found, { details: 'details' in query, limit: rowLimit() });
-  const noMatch = html`<p class="empty">${t('instance.nomatch')}</p>`;
-  return html`${renderFilters(rows, found, query)} ${found.length > 0 ? table : noMatch}
-  ${renderMoreButton(found.length)} ${renderStatusHelp()}`;
+  return html`${renderFilters(rows, found, query)}
+  ${found.length > 0 ? table : renderNoMatch(name, query)} ${renderMoreButton(found.length)}
+  ${renderStatusHelp()}`;
+}
+
+function renderNoMatch(service, { q = '' }) {
+  return renderDeparturesOr(t('instance.nomatch'), searchDepartures(wordsOf(q), { service }));
 }
 
 /** In a short table, each row is in sight and keeps its position. */

@@ -14,13 +14,15 @@ import {
   toneOf,
 } from './condition.js';
 import { renderSparkline } from './curve.js';
+import { renderDepartures, renderDeparturesOr, searchDepartures } from './departures.js';
 import { renderInstanceTable } from './instances.js';
 import { renderLanePills } from './lanes.js';
 import { renderMoreButton, resetRowLimit, rowLimit } from './more.js';
 import { renderReservePills } from './reserve.js';
-import { prepareSearch, rowsOf, searchInstances } from './search.js';
+import { containsWords, prepareSearch, rowsOf, searchInstances, wordsOf } from './search.js';
 import * as servicePage from './service-page.js';
 import { describeCallProblem } from '../calls/reports.js';
+import { renderPending } from '../shared/pending.js';
 import '../shared/service-messages.js';
 
 addMessages({
@@ -74,7 +76,7 @@ export function onEvent(event, data) {
 export function view(route) {
   if (!liveData.loaded) {
     return html`<h1>${t('view.services')}</h1>
-      <p class="empty reading">${t('services.loading')}</p>`;
+      ${renderPending(t('services.loading'), 'empty')}`;
   }
   if (route.parts.length > 0) {
     return servicePage.view(route);
@@ -98,11 +100,14 @@ function rankOf({ name, trouble, condition }) {
 }
 
 /**
- * Returns a row for each service whose name contains the text, those with problems first. A service
- * that has lost all instances stays listed for an hour.
+ * Returns a row for each service that the text finds by its name or its lanes, those with problems
+ * first. A service that has lost all instances stays listed for an hour.
  */
 function serviceRows(text) {
-  const isWanted = (name) => name.toLowerCase().includes(text);
+  const words = wordsOf(text);
+  const inLanes = lanesByService();
+  const laneNames = (name) => (inLanes.get(name) ?? []).map((lane) => lane.name);
+  const isWanted = (name) => containsWords([name, ...laneNames(name)], words);
   const gone = [...vanishedServices()].map(([name, lastDeparture]) => ({
     name,
     lastDeparture,
@@ -116,7 +121,6 @@ function serviceRows(text) {
     trouble: describeCallProblem(name, endpoints.length),
   }));
   const normal = [...gone, ...running];
-  const inLanes = lanesByService();
   const others = [...inLanes.keys()]
     .filter((name) => !normal.some((row) => row.name === name))
     .map((name) => ({ name, endpoints: [], condition: ONLY_IN_LANES }));
@@ -172,11 +176,12 @@ function renderSearchResults(named, text) {
     hosts: found.hostCount,
     instances: found.instanceCount,
   });
+  const departures = searchDepartures(wordsOf(text), { host: found.exactHost });
   if (named.length + found.hostCount + found.instanceCount === 0) {
-    return { summary, body: html`<p class="empty">${t('services.nothing')}</p>` };
+    return { summary, body: renderDeparturesOr(t('services.nothing'), departures) };
   }
   const body = html`${named.length > 0 ? renderServiceTable(named) : nothing}
-  ${renderFoundHosts(found)} ${renderFoundInstances(found, text)}`;
+  ${renderFoundHosts(found)} ${renderDepartures(departures)} ${renderFoundInstances(found, text)}`;
   return { summary, body };
 }
 

@@ -564,7 +564,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 				.until(() -> Http.get(unread.uri("/actuator/health/liveness")).is(200));
 			try (ConsolePage console = ConsolePage.open(chromium.browser(), unread.uri("/")).go("services")) {
 				assertThat(console.page().getByText("ZooKeeper does not answer")).isVisible();
-				assertThat(console.text("Reading the services")).isVisible();
+				assertThat(console.text("the server cannot reach ZooKeeper")).isVisible();
 				console.go("overview");
 				assertThat(console.text("The server has not read its data from ZooKeeper yet")).isVisible();
 			}
