@@ -16,6 +16,7 @@ import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry;
+import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Content;
@@ -102,8 +103,10 @@ class BackupController {
 	 */
 	@Operation(summary = "Restore a backup",
 			description = "Creates the znodes that are missing, and gives the others the data of the backup. Without a "
-					+ "path, it also raises the fencing tokens. The field refused lists what was not restored.")
+					+ "path, it also raises the fencing tokens. The field refused lists what was not restored. "
+					+ "With the fingerprint of a dry run, it begins only if it would still write the same znodes.")
 	@ApiResponse(responseCode = "400", description = "The backup is damaged. Nothing was changed.")
+	@ApiResponse(responseCode = "412", description = "A dry run has another fingerprint now. Nothing was changed.")
 	@PostMapping(path = "/restore", consumes = MediaType.APPLICATION_OCTET_STREAM_VALUE)
 	@RequestBody(description = "A backup, or a tar archive of a member's data. It may be compressed with gzip.",
 			required = true, content = @Content(mediaType = MediaType.APPLICATION_OCTET_STREAM_VALUE,
@@ -119,6 +122,9 @@ class BackupController {
 					defaultValue = "false") boolean partial,
 			@Parameter(description = "List all paths, and not the first 100.") @RequestParam(
 					defaultValue = "false") boolean all,
+			@Parameter(description = "Restore only if a dry run still has this fingerprint.",
+					example = "5d41402abc4b2a76b9719d911017c592") @RequestParam(
+							required = false) @Nullable String fingerprint,
 			HttpServletRequest request) throws IOException, KeeperException, InterruptedException {
 		request.setAttribute(AuditLog.DRY_RUN, dryRun);
 		Author author = Author.of(request, reason);
@@ -140,12 +146,23 @@ class BackupController {
 			boolean hasLog = logState != LogState.ABSENT;
 			String subtree = selectedPath.equals("/") ? null : selectedPath;
 			Backups.Request restoreRequest = new Backups.Request(subtree, partial || hasLog, all);
+			if (fingerprint != null) {
+				requireSamePlan(this.backups.restore(backup, restoreRequest, null), fingerprint);
+			}
 			Op changeRecord = dryRun ? null : createChangeRecord(selectedPath, author);
 			RestoreView result = this.backups.restore(backup, restoreRequest, changeRecord);
 			return (logState == LogState.WITH_GAP) ? result.withLogGap() : result;
 		}
 		finally {
 			Files.delete(backup);
+		}
+	}
+
+	private static void requireSamePlan(RestoreView plan, String fingerprint) {
+		if (!plan.fingerprint().equals(fingerprint)) {
+			throw Problem.RESTORE_CHANGED.exception(
+					"The restore would write other znodes than its preview has shown: %d are missing now, and %d have changed."
+						.formatted(plan.created().count(), plan.changed().count()));
 		}
 	}
 

@@ -3,6 +3,7 @@ package io.roster.registry.ensemble.backup;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.roster.registry.shared.Fingerprint;
 import lombok.RequiredArgsConstructor;
 
 /**
@@ -16,6 +17,8 @@ final class PathList {
 
 	private final List<String> retained = new ArrayList<>();
 
+	private final Fingerprint fingerprint = new Fingerprint();
+
 	private int count;
 
 	/**
@@ -24,6 +27,7 @@ final class PathList {
 	 */
 	boolean add(String path) {
 		this.count++;
+		this.fingerprint.add(path);
 		if (this.count > this.limit) {
 			return false;
 		}
@@ -36,6 +40,11 @@ final class PathList {
 	 */
 	int count() {
 		return this.count;
+	}
+
+	/** Returns a hash of all added paths. */
+	String fingerprint() {
+		return this.fingerprint.text();
 	}
 
 	RestoreView.Some toView() {

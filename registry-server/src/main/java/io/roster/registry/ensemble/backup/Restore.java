@@ -23,6 +23,7 @@ import io.roster.discovery.InstanceParser;
 import io.roster.discovery.NodeName;
 import io.roster.locks.queue.FencingFloor;
 import io.roster.registry.instances.registration.CheckedInstances;
+import io.roster.registry.shared.Fingerprint;
 import io.roster.registry.shared.ZnodeRoots;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
@@ -254,10 +255,14 @@ final class Restore {
 	 * backup, which are not restored. Both flags are only copied into the report.
 	 */
 	RestoreView toView(boolean isOtherEnsemble, boolean areTokensRaised) {
+		// Only what is written counts. A refused path of the tokens has the time in it.
+		Fingerprint fingerprint = new Fingerprint().add(this.survey.lastZxid + " " + areTokensRaised)
+			.add(this.writes.created.fingerprint())
+			.add(this.writes.changed.fingerprint());
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,
 				this.writes.created.toView(), this.writes.changed.toView(), this.writes.refused.toView(),
 				this.writes.reasons, this.writes.split, this.survey.scope.installations(), this.survey.scope.leftOut(),
-				areTokensRaised, isOtherEnsemble, false);
+				areTokensRaised, isOtherEnsemble, false, fingerprint.text());
 	}
 
 }

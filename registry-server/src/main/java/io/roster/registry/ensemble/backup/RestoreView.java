@@ -22,6 +22,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param otherEnsemble whether this is a full restore of a backup from a different
  * ensemble
  * @param logGap whether writes are missing from a member's archive
+ * @param fingerprint a hash of all created and changed paths
  */
 record RestoreView(@Schema(description = "When the newest znode of the backup was written") Instant lastChange,
 		@Schema(description = "How many znodes the backup has", example = "1234") int znodes,
@@ -39,11 +40,14 @@ record RestoreView(@Schema(description = "When the newest znode of the backup wa
 		@Schema(description = "Whether the fencing tokens are raised", example = "true") boolean tokensRaised,
 		@Schema(description = "Whether all of another ensemble is restored.", example = "false") boolean otherEnsemble,
 		@Schema(description = "A warning: the log of a member's archive has a gap, whose writes are not restored.",
-				example = "false") boolean logGap) {
+				example = "false") boolean logGap,
+		@Schema(description = "Stands for the paths in created and changed. Send that of a dry run with the restore.",
+				example = "5d41402abc4b2a76b9719d911017c592") String fingerprint) {
 
 	RestoreView withLogGap() {
 		return new RestoreView(this.lastChange, this.znodes, this.created, this.changed, this.refused, this.reasons,
-				this.split, this.installations, this.leftOut, this.tokensRaised, this.otherEnsemble, true);
+				this.split, this.installations, this.leftOut, this.tokensRaised, this.otherEnsemble, true,
+				this.fingerprint);
 	}
 
 	/**

@@ -200,6 +200,10 @@ public enum Problem implements ProblemType {
 	/** No backup can be made. */
 	BACKUP_IMPOSSIBLE(HttpStatus.CONFLICT, "No backup can be made", "Keep the last backup."),
 
+	/** A restore would write other znodes than its dry run has shown. */
+	RESTORE_CHANGED(HttpStatus.PRECONDITION_FAILED, "The znodes were changed in between",
+			"Look at a new preview before you retry; nothing was changed."),
+
 	/** The connection was lost during a restore. */
 	RESTORE_INTERRUPTED(HttpStatus.SERVICE_UNAVAILABLE, "The restore is only partly done",
 			"Repeat the same restore: it writes the rest."),

@@ -85,6 +85,25 @@ class BackupTests extends AbstractServerTests {
 	}
 
 	@Test
+	void aRestoreIsRefusedIfItWouldWriteOtherZnodesThanItsPreview() throws Exception {
+		this.nodes.write(this.top + "/shown", "old");
+		this.nodes.write(this.top + "/other", "old");
+		this.nodes.addMany(this.top + "/many-", 120);
+		byte[] backup = backUp();
+		this.nodes.deleteMany(this.top + "/many-", 120);
+		this.nodes.write(this.top + "/shown", "new");
+		String first = restore(backup, "?dryRun=true").get("fingerprint").asString();
+		this.nodes.write(this.top + "/other", "new");
+		Problems.assertProblem(send(backup, "?fingerprint=" + first), 412, "restore-changed");
+		assertThat(read(this.top + "/shown")).isEqualTo("new");
+		assertThat(read(this.top + "/other")).isEqualTo("new");
+		String second = restore(backup, "?dryRun=true&all=true").get("fingerprint").asString();
+		this.nodes.write(this.top + "/created", "stays");
+		assertThat(restore(backup, "?fingerprint=" + second).at("/created/count").asInt()).isEqualTo(120);
+		assertThat(read(this.top + "/other")).isEqualTo("old");
+	}
+
+	@Test
 	void aRestoreBringsBackTheSharesOfLanes() throws Exception {
 		assertThat(this.api.send("PUT", "/api/v1/lanes/canary/share", "{\"percent\":5}").statusCode()).isEqualTo(200);
 		byte[] backup = backUp();

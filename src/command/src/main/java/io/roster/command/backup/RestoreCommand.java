@@ -72,7 +72,7 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 		Path backup = isFile ? Path.of(this.file) : copyToTempFile();
 		JsonObject result;
 		if (this.yes && !this.dryRun) {
-			result = restore(api, backup);
+			result = restore(api, backup, null);
 		}
 		else {
 			result = previewAndRestore(api, backup);
@@ -98,7 +98,7 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 	}
 
 	private JsonObject previewAndRestore(Api api, Path backup) {
-		JsonObject plan = upload(api, backup, true);
+		JsonObject plan = upload(api, backup, true, null);
 		if (this.dryRun || !(raisesTokens(plan) || writesZnodes(plan))) {
 			// Unless this is a dry run, there is nothing to do, so the plan is also the
 			// result.
@@ -107,12 +107,12 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 		}
 		print(plan, true, "will be");
 		terminal().requireYes("Restore them?", System.in);
-		return restore(api, backup);
+		return restore(api, backup, plan.getString("fingerprint"));
 	}
 
-	private JsonObject restore(Api api, Path backup) {
+	private JsonObject restore(Api api, Path backup, @Nullable String fingerprint) {
 		try {
-			JsonObject result = upload(api, backup, false);
+			JsonObject result = upload(api, backup, false, fingerprint);
 			print(result, false, "were");
 			return result;
 		}
@@ -126,10 +126,13 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 		}
 	}
 
-	private JsonObject upload(Api api, Path backup, boolean isDryRun) {
+	private JsonObject upload(Api api, Path backup, boolean isDryRun, @Nullable String fingerprint) {
 		String requestPath = "/ensemble/restore?dryRun=" + isDryRun;
 		if (this.dryRun) {
 			requestPath += "&all=true";
+		}
+		if (fingerprint != null) {
+			requestPath += Api.path("&fingerprint=%s", fingerprint);
 		}
 		if (this.partial) {
 			requestPath += "&partial=true";

@@ -119,10 +119,10 @@ class BackupCommandTests {
 	@Test
 	void theJsonOfARestoreDistinguishesPlanAndResultAndOmitsThePrompt() throws Exception {
 		Path file = Files.write(this.folder.resolve("backup"), snapshot());
-		String plan = "{'created':{'count':1,'paths':['/a']},'changed':{'count':0},'refused':{'count':0}}";
+		String plan = "{'fingerprint':'f1','created':{'count':1,'paths':['/a']},'changed':{'count':0},'refused':{'count':0}}";
 		this.server.answer("GET /caller", "{'role':'operator'}");
 		this.server.answer("POST /ensemble/restore?dryRun=true", plan);
-		this.server.answer("POST /ensemble/restore?dryRun=false", plan);
+		this.server.answer("POST /ensemble/restore?dryRun=false&fingerprint=f1", plan);
 		InputStream keyboard = System.in;
 		System.setIn(new ByteArrayInputStream("yes\n".getBytes(StandardCharsets.UTF_8)));
 		try {
