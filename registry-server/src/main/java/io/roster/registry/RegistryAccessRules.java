@@ -44,8 +44,9 @@ class RegistryAccessRules {
 	/**
 	 * Lets clients manage and renew registrations through the Roster, Eureka and Consul
 	 * APIs, and lets viewers simulate elections. Only operators may read backups, teams,
-	 * access findings and the audit trail of the locks. The static files of the console,
-	 * the Swagger UI, signing in and out, and two Consul endpoints need no credentials.
+	 * access findings, previews of deletions and the audit trail of the locks. The static
+	 * files of the console, the Swagger UI, signing in and out, and two Consul endpoints
+	 * need no credentials.
 	 * <p>
 	 * Also marks heartbeats and session renewals as renewals, and allows a large body for
 	 * a restore.
@@ -59,6 +60,7 @@ class RegistryAccessRules {
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/lock-service/audit")
 			// A backup contains the configuration and the leases.
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/ensemble/backup")
+			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/znodes/subtree")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/teams")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/access")
 			.largeBody(HttpMethod.POST, "/api/v1/ensemble/restore")

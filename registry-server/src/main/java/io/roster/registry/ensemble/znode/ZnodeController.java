@@ -3,6 +3,7 @@ package io.roster.registry.ensemble.znode;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
 import io.roster.coordination.thread.Tasks;
 import io.roster.coordination.znode.Znodes;
@@ -50,6 +51,9 @@ import org.springframework.web.util.UriComponentsBuilder;
 class ZnodeController {
 
 	private static final String ANY = "*";
+
+	private static final String SAME_ZNODE = "The czxid of the znode's stat. The call is refused if the znode was "
+			+ "deleted and created again.";
 
 	private static final int MAX_RESULTS = 1000;
 
@@ -149,21 +153,32 @@ class ZnodeController {
 	 * requires {@code force}, and {@code /zookeeper} is always refused.
 	 */
 	@Operation(summary = "Write the data of a znode",
-			description = "With If-Match, the call succeeds only if the data has that version.")
-	@ApiResponse(responseCode = "412", description = "The data has another version. Nothing was changed.")
+			description = "With If-Match, the call succeeds only if the data has that version. With czxid, it succeeds only if the znode was not created again.")
+	@ApiResponse(responseCode = "412", description = "The znode has another version or czxid. Nothing was changed.")
 	@PutMapping
 	CompletableFuture<ResponseEntity<Map<String, Object>>> write(@RequestParam String path, @RequestBody DataBody body,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+			@Parameter(description = SAME_ZNODE) @RequestParam(required = false) @Nullable Long czxid,
 			@RequestParam(defaultValue = "false") boolean force, HttpServletRequest request) {
 		String validPath = ProtectedPaths.requireValid(path, false);
 		byte[] data = ZnodeData.parse(body.data(), body.encoding());
 		int version = parseVersion(ifMatch);
 		this.protectedPaths.requireMutable(validPath, force);
 		Author author = Author.of(request, body.reason());
-		CompletableFuture<StatView> written = this.secrets.carriesMask(validPath, data)
-				? keepData(validPath, data, version) : this.requests.write(validPath, data, version, author);
+		boolean isMasked = this.secrets.carriesMask(validPath, data);
+		CompletableFuture<StatView> written = ifCreatedBy(validPath, czxid, () -> isMasked
+				? keepData(validPath, data, version) : this.requests.write(validPath, data, version, author));
 		return written
 			.thenApply((stat) -> ResponseEntity.ok().eTag(stat.etag()).body(Map.of("path", validPath, "stat", stat)));
+	}
+
+	private <T> CompletableFuture<T> ifCreatedBy(String path, @Nullable Long czxid,
+			Supplier<CompletableFuture<T>> change) {
+		if (czxid == null) {
+			return change.get();
+		}
+		return Tasks.withCause(this.requests.requireCreatedBy(path, czxid)
+			.thenComposeAsync((same) -> change.get(), this.threads::execute));
 	}
 
 	/**
@@ -182,6 +197,15 @@ class ZnodeController {
 		}, this.threads::execute));
 	}
 
+	@Operation(summary = "Count the znodes below a znode",
+			description = "The preview of a deletion with recursive=true. Returns their number and a fingerprint.")
+	@ApiResponse(responseCode = "404", description = "The znode does not exist.")
+	@ApiResponse(responseCode = "413", description = "One transaction cannot delete so many znodes.")
+	@GetMapping("/subtree")
+	CompletableFuture<SubtreeView> readSubtree(@RequestParam String path) {
+		return this.requests.readSubtree(ProtectedPaths.requireValid(path, false));
+	}
+
 	/**
 	 * Deletes a znode, or with {@code recursive} its whole subtree, if it has the version
 	 * in the optional {@code If-Match} header, and records this in the change log.
@@ -189,26 +213,36 @@ class ZnodeController {
 	 * protected root requires {@code force}, and {@code /zookeeper} is always refused.
 	 */
 	@Operation(summary = "Delete a znode",
-			description = "With recursive=true, the znode and everything below it are deleted in one transaction.")
+			description = "With recursive=true, the znode and everything below it are deleted in one transaction. "
+					+ "With fingerprint, only if these are still the znodes of the preview. If-Match and czxid work as in a write.")
 	@ApiResponse(responseCode = "409", description = "The znode has children. Nothing was changed.")
-	@ApiResponse(responseCode = "412", description = "The data has another version. Nothing was changed.")
+	@ApiResponse(responseCode = "412",
+			description = "The znode has another version, czxid or fingerprint. Nothing was changed.")
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping
 	CompletableFuture<ResponseEntity<@Nullable Void>> delete(@RequestParam String path,
 			@RequestParam(defaultValue = "false") boolean recursive,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+			@Parameter(description = SAME_ZNODE) @RequestParam(required = false) @Nullable Long czxid,
+			@Parameter(description = "With recursive=true: the fingerprint from GET /api/v1/znodes/subtree.",
+					example = "5d41402abc4b2a76b9719d911017c592") @RequestParam(
+							required = false) @Nullable String fingerprint,
 			@RequestParam(defaultValue = "false") boolean force,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
 		String validPath = ProtectedPaths.requireValid(path, false);
 		int version = parseVersion(ifMatch);
+		if (fingerprint != null && !recursive) {
+			throw new InvalidRequestException("fingerprint", "fingerprint needs recursive=true.");
+		}
 		this.protectedPaths.requireDeletable(validPath, force);
 		Author author = Author.of(request, reason);
 		CompletableFuture<?> deletion;
 		if (recursive) {
-			deletion = this.requests.deleteAll(validPath, version, author);
+			deletion = ifCreatedBy(validPath, czxid,
+					() -> this.requests.deleteAll(validPath, version, fingerprint, author));
 		}
 		else {
-			deletion = this.requests.delete(validPath, version, author);
+			deletion = ifCreatedBy(validPath, czxid, () -> this.requests.delete(validPath, version, author));
 		}
 		return deletion.thenApply((done) -> ResponseEntity.noContent().build());
 	}

@@ -27,6 +27,7 @@ import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
@@ -112,40 +113,80 @@ class ZnodeRequests {
 	}
 
 	/**
-	 * Deletes a znode and all its descendants atomically, in one transaction. The
-	 * expected version applies only to the znode itself. Makes up to five attempts if the
-	 * subtree changes concurrently, and fails if it is too large for one transaction.
+	 * Fails if the znode at the path is not the one that the given transaction created. A
+	 * version cannot tell, because it begins at 0 again. ZooKeeper's transactions check
+	 * only versions, so this is a request of its own, just before the change.
 	 */
-	CompletableFuture<Node> deleteAll(String path, int version, Author author) {
-		return Tasks.withTimeout(deleteAll(Znodes.of(this.coordination), path, version, author, MAX_DELETE_ATTEMPTS));
+	CompletableFuture<?> requireCreatedBy(String path, long czxid) {
+		Znodes znodes = Znodes.of(this.coordination);
+		return Tasks.withTimeout(znodes.sync().thenCombine(znodes.read(path), (caughtUp, read) -> {
+			caughtUp.requireSuccess();
+			if (read.node().czxid() != czxid) {
+				throw Problem.STALE_VERSION.exception("'%s' was deleted and created again.".formatted(path));
+			}
+			return path;
+		}));
 	}
 
-	private CompletableFuture<Node> deleteAll(Znodes znodes, String path, int version, Author author,
-			int attemptsLeft) {
-		List<String> tree = new ArrayList<>(List.of(path));
+	/**
+	 * Describes the znodes that {@link #deleteAll} would delete below the given one.
+	 */
+	CompletableFuture<SubtreeView> readSubtree(String path) {
+		return Tasks.withTimeout(listDescendants(Znodes.of(this.coordination), path).thenApplyAsync(SubtreeView::of,
+				this.threads::execute));
+	}
+
+	/**
+	 * Lists parents before their children, and fails if one transaction cannot delete all
+	 * of them.
+	 */
+	private CompletableFuture<List<String>> listDescendants(Znodes znodes, String path) {
+		List<String> descendants = new ArrayList<>();
 		AtomicInteger size = new AtomicInteger(path.length() + OPERATION_BYTES);
+		CompletableFuture<Reply> caughtUp = znodes.sync();
 		return SubtreeWalk.walkBelow(znodes, path, this.threads::execute, (descendant) -> {
 			size.addAndGet(descendant.length() + OPERATION_BYTES);
-			return tree.add(descendant);
-		}, () -> size.get() > RequestSize.MAX_BYTES).thenCompose((complete) -> {
+			return descendants.add(descendant);
+		}, () -> size.get() > RequestSize.MAX_BYTES).thenCombine(caughtUp, (complete, synced) -> {
+			synced.requireSuccess();
 			if (size.get() > RequestSize.MAX_BYTES) {
 				throw Problem.TOO_LARGE_FOR_ZOOKEEPER
 					.exception("The znodes below '%s' do not fit into one transaction; delete parts of them first."
 						.formatted(path));
 			}
-			Collections.reverse(tree);
-			List<Op> operations = new ArrayList<>();
-			for (String znode : tree) {
-				int expectedVersion = znode.equals(path) ? version : Znodes.ANY_VERSION;
-				operations.add(Op.delete(znode, expectedVersion));
+			return descendants;
+		});
+	}
+
+	/**
+	 * Deletes a znode and all its descendants atomically, in one transaction. The
+	 * expected version applies only to the znode itself. Makes up to five attempts if the
+	 * subtree changes concurrently, and fails if it is too large for one transaction.
+	 * @param fingerprint what {@link #readSubtree} must return, or {@code null} to delete
+	 * any descendants
+	 */
+	CompletableFuture<Node> deleteAll(String path, int version, @Nullable String fingerprint, Author author) {
+		return Tasks.withTimeout(
+				deleteAll(Znodes.of(this.coordination), path, version, fingerprint, author, MAX_DELETE_ATTEMPTS));
+	}
+
+	private CompletableFuture<Node> deleteAll(Znodes znodes, String path, int version, @Nullable String fingerprint,
+			Author author, int attemptsLeft) {
+		return listDescendants(znodes, path).thenCompose((descendants) -> {
+			if (fingerprint != null && !fingerprint.equals(SubtreeView.of(descendants).fingerprint())) {
+				throw Problem.STALE_VERSION.exception("Znodes below '%s' were created or deleted. It has %d now."
+					.formatted(path, descendants.size()));
 			}
+			List<Op> operations = new ArrayList<>(List.of(Op.delete(path, version)));
+			descendants.forEach((descendant) -> operations.add(Op.delete(descendant, Znodes.ANY_VERSION)));
+			Collections.reverse(operations);
 			operations.add(this.changes.toOperation(ChangeLogEntry.ofZnode(Action.DELETED, path, author)));
 			return znodes.commit(operations);
 		}).thenCompose((reply) -> {
 			// Another client has created or deleted a descendant since the listing.
 			boolean changed = reply.outcome() == RequestOutcome.NOT_EMPTY || reply.outcome() == RequestOutcome.NO_NODE;
 			if (changed && attemptsLeft > 1) {
-				return deleteAll(znodes, path, version, author, attemptsLeft - 1);
+				return deleteAll(znodes, path, version, fingerprint, author, attemptsLeft - 1);
 			}
 			return CompletableFuture.completedFuture(reply.node());
 		});

@@ -105,6 +105,49 @@ class ZnodesTests extends AbstractServerTests {
 	}
 
 	@Test
+	void aDeletionIsRefusedIfTheTreeIsNotThatOfItsPreview() throws Exception {
+		created(create(this.top + "/a", "", "PERSISTENT"));
+		String deletion = previewDeletion(1);
+		created(create(this.top + "/a/added", "", "PERSISTENT"));
+		Problems.assertProblem(this.api.send("DELETE", deletion), 412, "stale-version");
+		deletion = previewDeletion(2);
+		this.nodes.delete(this.top + "/a/added");
+		created(create(this.top + "/a/other", "", "PERSISTENT"));
+		Problems.assertProblem(this.api.send("DELETE", deletion), 412, "stale-version");
+		deletion = previewDeletion(2);
+		Problems.assertProblem(this.api.send("DELETE", deletion.replace("&recursive=true", "")), 400,
+				"invalid-request");
+		assertThat(this.api.send("DELETE", deletion).statusCode()).isEqualTo(204);
+		Problems.assertProblem(this.api.get(API + "/subtree?path=" + this.top), 404, "no-such-znode");
+	}
+
+	private String previewDeletion(int descendants) throws Exception {
+		JsonNode subtree = this.api.json(API + "/subtree?path=" + this.top);
+		assertThat(subtree.get("descendants").asInt()).isEqualTo(descendants);
+		return at(this.top) + "&recursive=true&fingerprint=" + subtree.get("fingerprint").asString();
+	}
+
+	@Test
+	void aZnodeThatWasCreatedAgainIsNeitherWrittenNorDeleted() throws Exception {
+		String first = atCurrentZnode();
+		this.nodes.delete(this.top);
+		Problems.assertProblem(this.api.send("PUT", first, body("mine", "utf-8")), 404, "no-such-znode");
+		created(create(this.top, "theirs", "PERSISTENT"));
+		Problems.assertProblem(this.api.send("PUT", first, body("mine", "utf-8"), "If-Match", "0"), 412,
+				"stale-version");
+		Problems.assertProblem(this.api.send("DELETE", first), 412, "stale-version");
+		Problems.assertProblem(this.api.send("DELETE", first + "&recursive=true"), 412, "stale-version");
+		assertThat(this.api.json(at(this.top)).get("data").asString()).isEqualTo("theirs");
+		String second = atCurrentZnode();
+		assertThat(this.api.send("PUT", second, body("mine", "utf-8"), "If-Match", "0").statusCode()).isEqualTo(200);
+		assertThat(this.api.send("DELETE", second).statusCode()).isEqualTo(204);
+	}
+
+	private String atCurrentZnode() throws Exception {
+		return at(this.top) + "&czxid=" + this.api.json(at(this.top)).at("/stat/czxid").asString();
+	}
+
+	@Test
 	void anyBytesSurvive() throws Exception {
 		byte[] bytes = new byte[100_000];
 		new Random(8).nextBytes(bytes);

@@ -83,7 +83,7 @@ public final class EndpointDeeds {
 			entry("POST /api/v1/ensemble/restore", "all znodes: restore"), entry("GET /api/v1/znodes", "znodes: look"),
 			entry("GET /api/v1/znodes/search", "znodes: look"), entry("GET /api/v1/znodes/stream", "znodes: look"),
 			entry("POST /api/v1/znodes", "znodes: create"), entry("PUT /api/v1/znodes", "znodes: write"),
-			entry("DELETE /api/v1/znodes", "znodes: delete"));
+			entry("GET /api/v1/znodes/subtree", "znodes: delete"), entry("DELETE /api/v1/znodes", "znodes: delete"));
 
 	/** The same, by the path below {@code /eureka} and {@code /eureka/v2}. */
 	private static final Map<String, String> EUREKA = Map.of("GET /apps", "instances: look", "GET /apps/",
