@@ -72,12 +72,15 @@ let unreachable = false;
 let exchangingCode = false;
 /** The parameters for signing in at the issuer, or null if there is no issuer. */
 let issuer = null;
+/** Whether this page has had a user. The views keep what they have loaded for that user. */
+let hasHadUser = false;
 let onSignedIn = () => {};
 let onSignedOut = () => {};
 
 /**
- * Identifies the user. Calls signedIn after each sign-in, and signedOut when the server no longer
- * accepts the credentials.
+ * Identifies the user. Calls signedIn after the sign-in, and signedOut when the server no longer
+ * accepts the credentials. Another sign-in, or a weaker role, loads the page again, so that no view
+ * shows what it has loaded before.
  */
 export function startSession(signedIn, signedOut) {
   onSignedIn = signedIn;
@@ -111,7 +114,9 @@ async function reloadCaller() {
   }
   try {
     const caller = await callApi('GET', 'caller');
-    if (state.caller) {
+    if (state.caller && ROLES.indexOf(caller.role) < ROLES.indexOf(state.caller.role)) {
+      location.reload();
+    } else if (state.caller) {
       state.caller = caller;
     }
     redraw();
@@ -146,7 +151,13 @@ function showFailure(error) {
 /** Loads the user's principal and role. Retries while the server is unavailable. */
 async function loadCaller() {
   try {
-    state.caller = await callApi('GET', 'caller');
+    const caller = await callApi('GET', 'caller');
+    if (hasHadUser) {
+      location.reload();
+      return;
+    }
+    hasHadUser = true;
+    state.caller = caller;
     formVisible = false;
     unreachable = false;
     errorMessage = null;

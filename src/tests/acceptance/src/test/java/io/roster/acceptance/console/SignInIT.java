@@ -169,7 +169,6 @@ class SignInIT {
 			assertThat(console.button("Sign in with Example")).isVisible();
 			Assertions.assertThat(callsWithinAMinute(page)).isEmpty();
 
-			// A key does not load the page anew, as the issuer does.
 			console.signIn(KEY);
 			assertTheTreeIsLive(console, streams);
 			console.button("Sign out").click();
