@@ -26,6 +26,16 @@ test('an election after a long outage is attributed to it', () => {
   assert.match(story, /Member 2, the leader until then, stopped answering .* It answered again at/);
 });
 
+test('a missing record of a return does not mean that the member is still away', () => {
+  sendActivity(member(2, 'AWAY', 2 * MINUTE));
+  const storyWith = (answers) => {
+    ensemble.onEvent('ensemble', { members: [{ id: 2, answers }] });
+    return storyOf(election(3, 2, 1, MINUTE));
+  };
+  assert.match(storyWith(false), /still does not answer/);
+  assert.doesNotMatch(storyWith(true), /still does not answer/);
+});
+
 test('an outage from before a member led is not the cause of its replacement', () => {
   sendActivity(member(2, 'AWAY', HOUR), member(2, 'BACK', 2 * MINUTE));
   const story = storyOf(election(3, 2, 1, MINUTE), election(2, 3, 2, 2 * MINUTE));

@@ -18,6 +18,8 @@ export class ApiError extends Error {
     super(problem.detail || problem.title || 'HTTP ' + status);
     this.status = status;
     this.problem = problem;
+    /** Whether the server or ZooKeeper was away, so that the same request may succeed later. */
+    this.isTemporary = [0, 502, 503, 504].includes(status);
   }
 }
 

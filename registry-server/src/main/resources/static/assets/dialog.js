@@ -6,6 +6,7 @@ import { html, nothing } from './lib.js';
 import { ApiError } from './api.js';
 import { rememberFocus } from './focus.js';
 import { addMessages, t } from './i18n.js';
+import { diffLines } from './shared/diff.js';
 import { redraw } from './store.js';
 
 addMessages({
@@ -33,6 +34,8 @@ addMessages({
 /** How long a dialog waits for the server. */
 const DEFAULT_TIMEOUT_MS = 30_000;
 
+const LINE_ENDING = /\r\n?|\n/g;
+
 let currentQuestion = null;
 
 /**
@@ -47,6 +50,7 @@ let currentQuestion = null;
  * @param question.action receives the values of the named fields, and returns a promise
  * @param question.reload reads the state again after a 412, so that the dialog asks about the new one
  * @param question.canConfirm a function that returns false while there is nothing to confirm
+ * @param question.onlyReads whether the action changes nothing
  * @param question.wait the timeout in milliseconds, if the default is too short
  */
 export function openDialog(question) {
@@ -124,11 +128,11 @@ async function submit(event) {
 /** Records why the action has failed, and reads the state again if it has changed. */
 async function recordFailure(question, error) {
   question.error = error;
-  if (error.status === 0) {
+  if (error.status === 0 && !question.onlyReads) {
     question.outcome = 'unknown';
   } else if (error.status === 412 && question.reload) {
     try {
-      await Promise.race([question.reload(error), rejectAfter()]);
+      await Promise.race([question.reload(error), rejectAfter(question.wait)]);
       question.outcome = 'changed';
     } catch (reloadError) {
       question.error = reloadError;
@@ -212,13 +216,23 @@ function onCancel(event) {
 }
 
 /**
- * Restores CRLF line endings if the original text used them throughout. A text area converts all
- * line endings to LF.
+ * Gives an edited text the line endings of its original, because a text area converts them to LF.
+ * An unchanged line keeps its ending. Another line ends like the one that it replaces or follows.
  */
 export function restoreLineEndings(text, original) {
-  const usedCrLf = original?.includes('\r\n') && !/[^\r]\n/.test(original);
-  if (usedCrLf) {
-    return text.replaceAll('\n', '\r\n');
+  if (!original?.includes('\r')) {
+    return text;
   }
-  return text;
+  const endings = original.match(LINE_ENDING);
+  const parts = [];
+  let oldIndex = -1;
+  for (const line of diffLines(original.replace(LINE_ENDING, '\n'), text)) {
+    if (line.sign !== '+') {
+      oldIndex++;
+    }
+    if (line.sign !== '-') {
+      parts.push(line.text, endings[Math.max(oldIndex, 0)] ?? endings.at(-1));
+    }
+  }
+  return parts.slice(0, -1).join('');
 }

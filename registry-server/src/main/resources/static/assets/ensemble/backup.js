@@ -35,7 +35,10 @@ addMessages({
       'values mixed during the restore: {count}',
     'backup.partial': 'Save without these znodes',
     'backup.same': 'No znode needs to be written.',
+    'backup.installations': 'Other installations, which need a restore of their own: {count}',
     'backup.done': 'The backup was restored.',
+    'backup.partly': 'The backup was restored, except for the znodes below.',
+    'backup.again': 'No backup was saved. ZooKeeper answers now, so you can try again.',
   },
   zh: {
     'backup.title': '备份',
@@ -59,23 +62,29 @@ addMessages({
     'backup.split': '以下应用的值无法放入一个事务，恢复期间应用可能同时看到新值和旧值：{count}',
     'backup.partial': '跳过这些 znode 并下载',
     'backup.same': '没有需要写入的 znode。',
+    'backup.installations': '其他 Roster 安装，需要单独恢复：{count}',
     'backup.done': '备份已恢复。',
+    'backup.partly': '备份已恢复，但以下 znode 除外。',
+    'backup.again': '备份未保存。ZooKeeper 现在有响应，可以重试。',
   },
 });
 
-const MAX_LISTED_PATHS = 10;
+const PROBE_INTERVAL_MS = 2_000;
 
 /** A timeout that is long enough for a large backup. */
 const RESTORE_TIMEOUT_MS = 600_000;
 
 let saving = false;
-let restored = false;
-let error = null;
+/** How the last backup or restore has ended: {error}, or {message, refusals}. */
+let outcome = {};
+
+export function forgetBackupOutcome() {
+  outcome = {};
+}
 
 async function downloadBackup(partial) {
   saving = true;
-  restored = false;
-  error = null;
+  forgetBackupOutcome();
   redraw();
   try {
     const link = document.createElement('a');
@@ -84,15 +93,36 @@ async function downloadBackup(partial) {
     link.download = `roster-${new Date().toISOString().slice(0, 16).replaceAll(':', '')}.snapshot`;
     link.click();
     setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
-  } catch (failure) {
-    error = failure;
+  } catch (error) {
+    outcome = { error };
+    if (error.isTemporary) {
+      awaitRecovery(outcome);
+    }
   }
   saving = false;
   redraw();
 }
 
-function restore(file, dryRun, reason = '') {
-  return callApi('POST', 'ensemble/restore?' + new URLSearchParams({ dryRun, reason }), { file });
+/** Takes the error of a failed backup away as soon as ZooKeeper can be read again. */
+async function awaitRecovery(failed) {
+  let isAway = true;
+  while (isAway && outcome === failed) {
+    await new Promise((resolve) => setTimeout(resolve, PROBE_INTERVAL_MS));
+    try {
+      await callApi('GET', 'znodes?path=/');
+      if (outcome === failed) {
+        outcome = { message: 'backup.again' };
+        redraw();
+      }
+    } catch (error) {
+      isAway = error.isTemporary;
+    }
+  }
+}
+
+function restore(file, parameters) {
+  const query = new URLSearchParams({ all: true, ...parameters });
+  return callApi('POST', 'ensemble/restore?' + query, { file });
 }
 
 /** Asks for a backup file, and previews its restoration in a dry run. */
@@ -101,71 +131,66 @@ function askFile() {
     title: t('backup.which'),
     text: t('backup.first'),
     confirm: t('backup.look'),
+    onlyReads: true,
     wait: RESTORE_TIMEOUT_MS,
     content: html`<label> ${t('backup.file')} <input name="file" type="file" required /> </label>`,
     action: async ({ file }) => {
-      const plan = await restore(file, true);
+      const plan = await restore(file, { dryRun: true });
       // Open the next dialog after this one has closed.
       setTimeout(() => askRestore(file, plan));
     },
   });
 }
 
-function askRestore(file, plan) {
-  const isSame = plan.created.count + plan.changed.count + plan.refused.count === 0;
+function askRestore(file, firstPlan) {
+  let { fingerprint } = firstPlan;
+  // A plan can have many paths, and the dialog is drawn every second.
+  let content = renderRestorePlan(firstPlan);
   openDialog({
     title: t('backup.sure'),
     text: t('backup.stays'),
     confirm: t('backup.restore'),
     danger: true,
     wait: RESTORE_TIMEOUT_MS,
-    content: renderRestorePlan(plan, isSame),
+    content: () => content,
     action: async ({ reason }) => {
-      restored = false;
-      const { refused, reasons } = await restore(file, false, reason);
-      if (refused.count > 0) {
-        const causes = refused.paths
-          .slice(0, MAX_LISTED_PATHS)
-          .map((path) => (reasons?.[path] ? `${path} (${reasons[path]})` : path));
-        throw new Error(t('backup.refused', refused) + ' ' + causes.join(', '));
-      }
-      restored = true;
+      forgetBackupOutcome();
+      const result = await restore(file, { fingerprint, reason });
+      const message = result.refused.count > 0 ? 'backup.partly' : 'backup.done';
+      outcome = { message, refusals: describeRefusals(result) };
+    },
+    reload: async () => {
+      const plan = await restore(file, { dryRun: true });
+      fingerprint = plan.fingerprint;
+      content = renderRestorePlan(plan);
     },
   });
 }
 
-function renderRestorePlan(plan, isSame) {
-  const pathLists = ['changed', 'created', 'refused'].map((outcome) =>
-    renderPaths(outcome, plan[outcome], plan.reasons),
-  );
-  for (const list of ['split', 'leftOut']) {
-    const paths = plan[list] ?? [];
-    pathLists.push(renderPaths(list, { count: paths.length, paths }));
-  }
+function renderRestorePlan(plan) {
+  const isSame = plan.created.count + plan.changed.count + plan.refused.count === 0;
   return html`<p>
       ${t('backup.newest', { znodes: plan.znodes, at: formatTime(plan.lastChange) })}
       ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}
     </p>
     ${plan.logGap ? html`<p class="note warn" role="alert">${t('backup.gap')}</p>` : nothing}
-    ${pathLists}${renderReasonField()}`;
+    ${['changed', 'created'].map((list) => renderPaths(list, plan[list].paths))}
+    ${renderPaths('refused', describeRefusals(plan))}
+    ${['split', 'leftOut', 'installations'].map((list) => renderPaths(list, plan[list]))}
+    ${renderReasonField()}`;
 }
 
-function renderPaths(outcome, { count, paths }, reasons) {
-  if (count > 0) {
-    const items = paths
-      .slice(0, MAX_LISTED_PATHS)
-      .map((path) => renderPath(outcome, reasons, path));
-    return html`<p>${t('backup.' + outcome, { count })}</p>
-      <ul class="code">
-        ${items}${count > MAX_LISTED_PATHS ? html`<li>…</li>` : nothing}
-      </ul>`;
+function describeRefusals({ refused, reasons }) {
+  return refused.paths.map((path) => `${path}: ${reasons[path]}`);
+}
+
+function renderPaths(list, lines = []) {
+  if (lines.length === 0) {
+    return nothing;
   }
-  return nothing;
-}
-
-function renderPath(outcome, reasons, path) {
-  const suffix = outcome === 'refused' && reasons?.[path] ? ': ' + reasons[path] : nothing;
-  return html`<li>${path}${suffix}</li>`;
+  const title = t('backup.' + list, { count: lines.length });
+  return html`<p>${title}</p>
+    <pre class="content paths" tabindex="0" role="region" aria-label=${title}>${[...lines].sort().join('\n')}</pre>`;
 }
 
 /**
@@ -184,12 +209,13 @@ export function renderBackupCard() {
       <button class="quiet small" @click=${askFile}>${t('backup.restore')}</button>
     </div>
     <p class="soft" role="status">${t(statusMessageKey())}</p>
-    ${error ? renderError(error) : nothing} ${renderPartialBackupButton()}
+    ${outcome.error ? renderError(outcome.error) : nothing} ${renderPartialBackupButton()}
+    ${renderPaths('refused', outcome.refusals)}
   </section>`;
 }
 
 function renderPartialBackupButton() {
-  if (error?.problem?.type !== 'urn:roster:problem:backup-partial') {
+  if (outcome.error?.problem?.type !== 'urn:roster:problem:backup-partial') {
     return nothing;
   }
   return html`<button class="quiet small" @click=${() => downloadBackup(true)}>
@@ -201,8 +227,5 @@ function statusMessageKey() {
   if (saving) {
     return 'backup.saving';
   }
-  if (restored) {
-    return 'backup.done';
-  }
-  return 'backup.text';
+  return outcome.message ?? 'backup.text';
 }

@@ -22,7 +22,7 @@ import {
   quorumKey,
   countVoters,
 } from '../shared/members.js';
-import { renderBackupCard } from './backup.js';
+import { forgetBackupOutcome, renderBackupCard } from './backup.js';
 import { renderSettings } from './settings.js';
 import { enterSimulator, renderSimulator } from './simulator.js';
 import '../shared/ensemble-messages.js';
@@ -34,6 +34,7 @@ addMessages({
     'story.stillaway': 'It still does not answer.',
     'story.noaway': 'Member {leader} was the leader until then. Roster has no record that it ' +
       'stopped answering. It may have been restarted, or lost its connection to the other members.',
+    'story.unread': 'The elections could not be loaded.',
     'story.happened': 'What happened to the ensemble',
   },
   zh: {
@@ -42,6 +43,7 @@ addMessages({
     'story.stillaway': '它仍未恢复响应。',
     'story.noaway': '此前由成员 {leader} 担任 Leader。没有观测到它的故障：它可能已重启，' +
       '或与其他成员断开了连接。',
+    'story.unread': '无法加载选举记录。',
     'story.happened': '集群事件',
   },
 });
@@ -64,19 +66,17 @@ let elections = null;
 let configuration = null;
 /** The roles that the members had when their settings were requested. */
 let rolesOfSettings = null;
-/** The path and the error of the last failed request: {where, failure}. */
-let error = null;
+/** The error of each request that has failed the last time, by its path. */
+const errors = new Map();
 let lastStreamedAt = 0;
 let timer = null;
 
 async function load(path, onLoaded) {
   try {
     onLoaded(await callApi('GET', path));
-    if (error?.where === path) {
-      error = null;
-    }
+    errors.delete(path);
   } catch (failure) {
-    error = { where: path, failure };
+    errors.set(path, failure);
   }
   redraw();
 }
@@ -92,15 +92,16 @@ function loadSettings() {
 
 /** A member reports its settings only while it has a role. */
 function areSettingsOutdated() {
-  return rolesOfSettings !== currentRoles() || error?.where === 'ensemble/configuration';
+  return rolesOfSettings !== currentRoles() || errors.has('ensemble/configuration');
 }
 
 export function enter(route) {
-  error = null;
+  errors.clear();
   loadEnsemble();
   timer ??= setInterval(() => {
     const hasRecentEvent = Date.now() - lastStreamedAt < 5 * POLL_INTERVAL_MS;
-    if (!hasRecentEvent || state.connection.status !== 'live') {
+    const hasFailed = errors.has('ensemble') || errors.has('ensemble/elections');
+    if (hasFailed || !hasRecentEvent || state.connection.status !== 'live') {
       loadEnsemble();
     }
     if (state.route.parts[0] === 'configuration' && areSettingsOutdated()) {
@@ -118,6 +119,7 @@ export function enter(route) {
 export function leave() {
   clearInterval(timer);
   timer = null;
+  forgetBackupOutcome();
 }
 
 function loadEnsemble() {
@@ -205,7 +207,7 @@ function renderCause({ before, winner, at }) {
   if (outage) {
     return html`<p>
       <strong>${t('story.away', { leader, at: formatTime(outage.at) })}</strong>
-      ${describeRecovery(recovery)}
+      ${describeRecovery(recovery, leader)}
     </p>`;
   }
   if (leader === winner) {
@@ -214,8 +216,12 @@ function renderCause({ before, winner, at }) {
   return html`<p>${t('story.noaway', { leader })}</p>`;
 }
 
-function describeRecovery(recovery) {
-  return recovery ? t('story.back', { at: formatTime(recovery.at) }) : t('story.stillaway');
+function describeRecovery(recovery, id) {
+  if (recovery) {
+    return t('story.back', { at: formatTime(recovery.at) });
+  }
+  const isAway = ensemble?.members.some((member) => member.id === id && !member.answers);
+  return isAway ? t('story.stillaway') : nothing;
 }
 
 function renderElection(election) {
@@ -244,7 +250,6 @@ function renderElection(election) {
 }
 
 function renderMembers() {
-  const latest = elections?.elections[0];
   const events = groupActivity(liveData.activity.filter(({ kind }) => kind === 'ensemble')).slice(
     0,
     MAX_EVENTS,
@@ -256,13 +261,22 @@ function renderMembers() {
     </section>
     <section class="card" aria-live="polite">
       <h2>${t('story.latest')}</h2>
-      ${latest ? renderElection(latest) : html`<p class="soft">${t('story.none')}</p>`}
+      ${renderLatestElection()}
     </section>
     <section class="card">
       <h2>${t('story.happened')}</h2>
       ${renderActivityList(events)}
     </section>
     ${renderBackupCard()}`;
+}
+
+function renderLatestElection() {
+  if (!elections) {
+    const key = errors.has('ensemble/elections') ? 'story.unread' : 'ensemble.reading';
+    return html`<p class="soft">${t(key)}</p>`;
+  }
+  const [latest] = elections.elections;
+  return latest ? renderElection(latest) : html`<p class="soft">${t('story.none')}</p>`;
 }
 
 function renderAllElections([, requestedEpoch]) {
@@ -320,7 +334,7 @@ function renderTab(route) {
   }
   const data = { members: ensemble, configuration, elections }[tab];
   if (!data) {
-    if (error) {
+    if (errors.size > 0) {
       return nothing;
     }
     return html`<p class="soft reading">${t('ensemble.reading')}</p>`;
@@ -336,11 +350,12 @@ function renderTab(route) {
 
 export function view(route) {
   const currentTab = route.parts[0] ?? 'members';
+  const [error] = errors.values();
   return html`<h1>${t('view.ensemble')}</h1>
     <nav class="segments" aria-label=${t('ensemble.parts')}>
       ${TABS.map((tab) => renderTabLink(currentTab, tab))}
     </nav>
-    ${error ? renderError(error.failure) : nothing} ${renderSettingsWarnings(currentTab)}
+    ${error ? renderError(error) : nothing} ${renderSettingsWarnings(currentTab)}
     ${renderTab(route)}`;
 }
 

@@ -4,7 +4,7 @@ import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
 import { fieldValue } from '../focus.js';
 import { callApi } from '../api.js';
-import { redraw } from '../store.js';
+import { redraw, state } from '../store.js';
 import { replaceRoute } from '../router.js';
 import { renderError } from '../dialog.js';
 import { renderElectionSteps } from './election.js';
@@ -63,6 +63,7 @@ addMessages({
 
 const MAX_MEMBERS = 9;
 const DEBOUNCE_MS = 150;
+const RETRY_DELAY_MS = 2_000;
 
 const createMember = (id, epoch, zxid, takesPart = true) => ({ id, epoch, zxid, part: takesPart });
 const PRESETS = {
@@ -158,6 +159,9 @@ async function simulate() {
   } catch (failure) {
     if (requestId === latestRequestId) {
       error = failure;
+      if (failure.isTemporary && state.route.parts[0] === 'simulator') {
+        timer = setTimeout(simulate, RETRY_DELAY_MS);
+      }
     }
   }
   redraw();

@@ -11,6 +11,8 @@ const PAGE_SIZE = 200;
 
 /** The loaded znodes by path, each with its sorted {children}. */
 const loadedZnodes = new Map();
+/** The paths whose last load has failed. */
+const failedPaths = new Set();
 const expandedPaths = new Set(['/']);
 const limits = new Map();
 let focusedPath = '/';
@@ -33,10 +35,13 @@ export async function loadZnode(path, signal) {
   try {
     const znode = await callApi('GET', 'znodes?path=' + encodeURIComponent(path), { signal });
     loadedZnodes.set(path, { children: znode.children });
+    failedPaths.delete(path);
     return znode;
   } catch (error) {
     if (error.status === 404) {
       evictSubtree(path);
+    } else {
+      failedPaths.add(path);
     }
     throw error;
   } finally {
@@ -245,5 +250,18 @@ export function renderBranches(selected) {
       (row) => row.path,
       (row) => renderItem(row, selected),
     )}
-  </div>`;
+  </div>
+  ${renderLoadState(rows.filter((row) => row.open))}`;
+}
+
+/** Tells an open branch that is not loaded from one without children. */
+function renderLoadState(openRows) {
+  const failed = openRows.find(({ path }) => failedPaths.has(path));
+  if (failed) {
+    return html`<p class="note bad" role="status">${t('tree.unread', failed)}</p>`;
+  }
+  if (openRows.some(({ path }) => !childrenOf(path))) {
+    return html`<p class="soft">${t('tree.reading')}</p>`;
+  }
+  return nothing;
 }

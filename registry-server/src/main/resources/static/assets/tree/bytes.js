@@ -1,4 +1,4 @@
-// Formats data as JSON or as a hex dump.
+// Converts the data of a znode to its other encoding, to JSON or to a hex dump.
 
 /** Decodes the data of a znode from the API's representation into bytes. */
 export function bytesOf({ data, encoding }) {
@@ -6,6 +6,15 @@ export function bytesOf({ data, encoding }) {
     return Uint8Array.from(atob(data ?? ''), (c) => c.charCodeAt(0));
   }
   return new TextEncoder().encode(data ?? '');
+}
+
+/** Returns the same bytes in the given encoding. Throws if they are invalid in one of the two. */
+export function recode(znode, encoding) {
+  const bytes = bytesOf(znode);
+  if (encoding === 'base64') {
+    return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  }
+  return new TextDecoder('utf-8', { fatal: true, ignoreBOM: true }).decode(bytes);
 }
 
 /**

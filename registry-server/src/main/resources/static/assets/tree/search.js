@@ -28,6 +28,7 @@ addMessages({
 });
 
 const DEBOUNCE_MS = 250;
+const RETRY_DELAY_MS = 2_000;
 
 let searchText = '';
 /** The search result {paths, searched, complete}, or null until the server responds. */
@@ -60,8 +61,12 @@ async function runSearch() {
     result = await callApi('GET', 'znodes/search?text=' + encodeURIComponent(searchText), {
       signal: ownController.signal,
     });
+    error = null;
   } catch (failure) {
     error = ownController.signal.aborted ? null : failure;
+    if (error?.isTemporary) {
+      timer = setTimeout(runSearch, RETRY_DELAY_MS);
+    }
   }
   redraw();
 }
@@ -120,7 +125,7 @@ function describeResult(paths) {
   if (result === null) {
     return t('search.going');
   }
-  if (paths.length) {
+  if (paths.length || !result.complete) {
     return t('search.found', { count: paths.length });
   }
   return t('search.none');

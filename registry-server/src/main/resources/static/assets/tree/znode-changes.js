@@ -1,21 +1,23 @@
 // Dialogs that create, write and delete znodes. Each describes its change first. Writes and
-// deletions are conditional on the version that the user saw.
+// deletions are conditional on the znode that the user saw, and on the znodes below it.
 
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
 import { callApi } from '../api.js';
-import { openDialog, renderReasonField, restoreLineEndings } from '../dialog.js';
+import { openDialog, renderError, renderReasonField, restoreLineEndings } from '../dialog.js';
 import { redraw } from '../store.js';
 import { znodeLink, childPath, znodeName, parentPath, loadZnode } from './branches.js';
 import { renderDiff } from '../shared/diff.js';
+import { recode } from './bytes.js';
 import { protectionOf } from './znode-stat.js';
 
 const MODES = ['PERSISTENT', 'PERSISTENT_SEQUENTIAL', 'CONTAINER'];
 
-const znodeApiPath = (path, parameters = '') =>
-  'znodes?path=' + encodeURIComponent(path) + parameters;
-const forceParameter = (fields) => (fields.force ? '&force=true' : '');
-const ifMatch = (version) => ({ 'If-Match': '"' + version + '"' });
+/** Sends a change that applies only if the znode is still the given one, in the given version. */
+function changeZnode(method, { path, stat }, parameters, body) {
+  const query = new URLSearchParams({ path, czxid: stat.czxid, ...parameters });
+  return callApi(method, 'znodes?' + query, { body, headers: { 'If-Match': `"${stat.version}"` } });
+}
 
 /**
  * Renders the warning and the checkbox that confirms a change to a path that applications use. The
@@ -59,7 +61,7 @@ export function askCreate(path) {
     action: (fields) =>
       runGuarded(state, async () => {
         const body = {
-          path: childPath(path, fields.name),
+          path: childPath(path, fields.name.trim()),
           data: fields.data,
           encoding: fields.encoding,
           mode: fields.mode,
@@ -80,7 +82,7 @@ function renderCreateFields(path, state) {
   };
   return html`<label>
       ${t('create.path', { parent: path })}
-      <input name="name" required pattern="[^\\/]+" autocomplete="off" spellcheck="false" />
+      <input name="name" required pattern=" *[^ \\/][^\\/]*" autocomplete="off" spellcheck="false" />
     </label>
     <label>
       ${t('create.mode')}
@@ -92,13 +94,13 @@ function renderCreateFields(path, state) {
     ${renderDataField('', 'utf-8')}${renderReasonField()}${renderForceCheckbox(state.guard)}`;
 }
 
-function renderDataField(data, encoding) {
+function renderDataField(data, encoding, onEncodingChange) {
   return html`<label>
       ${t('data.title')} <textarea name="data" spellcheck="false" .value=${data}></textarea>
     </label>
     <label>
       ${t('data.encoding')}
-      <select name="encoding">
+      <select name="encoding" @change=${onEncodingChange}>
         <option value="utf-8" ?selected=${encoding === 'utf-8'}>${t('data.text')}</option>
         <option value="base64" ?selected=${encoding === 'base64'}>Base64</option>
       </select>
@@ -107,106 +109,106 @@ function renderDataField(data, encoding) {
 
 export function askWrite(znode) {
   const { path } = znode;
-  const state = { path, guard: protectionOf(path), base: znode, now: null };
+  /** The base is what the write replaces. The draft is the text that the field was last given. */
+  const state = { path, guard: protectionOf(path), base: znode, draft: znode, isStuck: false };
+  const onEncodingChange = (event) => switchEncoding(state, event.target.form.elements);
   openDialog({
     title: t('write.title', { name: znodeName(path) }),
-    confirm: t('write.confirm'),
+    text: () => t('write.text', { path, version: state.base.stat.version }),
+    confirm: () => t(state.base === znode ? 'write.confirm' : 'write.goon'),
     content: () =>
-      html`<p>${t('write.text', { path, version: state.base.stat.version })}</p>
-        ${renderDataField(znode.data ?? '', znode.encoding)}${renderReasonField()}
-        ${state.now ? renderConflict(state) : nothing}${renderForceCheckbox(state.guard)}`,
-    action: (fields) => runGuarded(state, () => write(state, fields)),
+      html`${renderDataField(znode.data ?? '', znode.encoding, onEncodingChange)}
+      ${state.isStuck ? html`<p class="note warn" role="alert">${t('write.binary')}</p>` : nothing}
+      ${renderReasonField()}${renderConflict(znode, state.base)}${renderForceCheckbox(state.guard)}`,
+    action: (fields) =>
+      runGuarded(state, async () => {
+        const body = { ...editedData(state.draft, fields.data), reason: fields.reason };
+        await changeZnode('PUT', state.base, { force: Boolean(fields.force) }, body);
+        await loadZnode(path).catch(() => {});
+      }),
+    reload: async () => {
+      state.base = await loadZnode(path);
+    },
   });
 }
 
-/**
- * Writes the edited data. On a version conflict, stores the current znode in state.now and rethrows
- * the error.
- */
-async function write(state, fields) {
+function editedData({ data, encoding }, text) {
+  return { data: restoreLineEndings(text, data), encoding };
+}
+
+/** Shows the bytes of the field in the chosen encoding, or takes the choice back if they are no text. */
+function switchEncoding(state, { data, encoding }) {
   try {
-    await callApi('PUT', znodeApiPath(state.path, forceParameter(fields)), {
-      body: {
-        data: restoreLineEndings(fields.data, state.base.data),
-        encoding: fields.encoding,
-        reason: fields.reason,
-      },
-      headers: ifMatch(state.base.stat.version),
-    });
-  } catch (error) {
-    if (error.status === 412) {
-      state.now = await loadZnode(state.path);
-    }
-    throw error;
+    const converted = recode(editedData(state.draft, data.value), encoding.value);
+    state.draft = { data: converted, encoding: encoding.value };
+    data.value = converted;
+    state.isStuck = false;
+  } catch {
+    encoding.value = state.draft.encoding;
+    state.isStuck = true;
   }
-  await loadZnode(state.path).catch(() => {});
+  redraw();
 }
 
-/** Renders a concurrent change, with a button that makes it the base version of the edit. */
-function renderConflict(state) {
-  const { base, now } = state;
-  const heading = t('write.meanwhile', {
-    version: now.stat.version,
-    at: formatTime(now.stat.mtime),
-  });
-  const acceptAsBase = () => {
-    state.base = now;
-    state.now = null;
-    redraw();
-  };
+/** Renders what others have done to the znode since the dialog was opened. */
+function renderConflict(opened, now) {
+  if (opened.stat.mzxid === now.stat.mzxid) {
+    return nothing;
+  }
+  const { version, mtime, ctime, czxid } = now.stat;
+  let heading = t('write.meanwhile', { version, at: formatTime(mtime) });
+  if (czxid !== opened.stat.czxid) {
+    heading = t('write.recreated', { at: formatTime(ctime) });
+  }
   return html`<section class="note warn" role="alert">
-    <strong>${heading}</strong>
-    ${renderDiff(base.data ?? '', now.data ?? '')}
-    <button type="button" class="quiet" @click=${acceptAsBase}>
-      ${t('write.goon', { version: now.stat.version })}
-    </button>
+    <strong>${heading}</strong> ${renderDiff(opened.data ?? '', now.data ?? '', now.masked)}
   </section>`;
 }
 
-export async function askDelete(znode) {
-  const {
-    path,
-    stat: { version },
-  } = znode;
-  const { paths, complete } = await callApi(
-    'GET',
-    'znodes/search?limit=1000&path=' + encodeURIComponent(path),
-  ).catch(() => ({ paths: [], complete: false }));
-  const descendantCount = paths.length;
-  const state = { path, guard: protectionOf(path) };
-  const text = describeDeletion(path, version, complete, descendantCount);
+export function askDelete(znode) {
+  const { path } = znode;
+  const state = { path, guard: protectionOf(path), base: znode, subtree: null, error: null };
+  const loadSubtree = () => callApi('GET', 'znodes/subtree?path=' + encodeURIComponent(path));
   openDialog({
     title: t('remove.title', { name: znodeName(path) }),
-    text,
+    text: () => describeDeletion(state),
     danger: true,
-    confirm: deleteButtonLabel(complete, descendantCount),
-    content: () => html`${renderReasonField()}${renderForceCheckbox(state.guard)}`,
-    action: (fields) =>
+    confirm: () => deleteButtonLabel(state.subtree),
+    canConfirm: () => state.subtree !== null,
+    content: () =>
+      html`${state.error ? renderError(state.error) : nothing}${renderConflict(znode, state.base)}
+      ${renderReasonField()}${renderForceCheckbox(state.guard)}`,
+    action: ({ force, reason }) =>
       runGuarded(state, async () => {
-        const recursive = descendantCount > 0 ? '&recursive=true' : '';
-        const parameters =
-          recursive + forceParameter(fields) + '&reason=' + encodeURIComponent(fields.reason);
-        await callApi('DELETE', znodeApiPath(path, parameters), { headers: ifMatch(version) });
+        const { fingerprint } = state.subtree;
+        const parameters = { recursive: true, fingerprint, force: Boolean(force), reason };
+        await changeZnode('DELETE', state.base, parameters);
         await loadZnode(parentPath(path)).catch(() => {});
         location.hash = znodeLink(parentPath(path));
       }),
+    reload: async () => {
+      [state.base, state.subtree] = await Promise.all([loadZnode(path), loadSubtree()]);
+    },
   });
+  loadSubtree()
+    .then(
+      (subtree) => Object.assign(state, { subtree }),
+      (error) => Object.assign(state, { error }),
+    )
+    .then(redraw);
 }
 
-function deleteButtonLabel(complete, descendantCount) {
-  if (descendantCount === 0) {
-    return t('remove.confirm');
+function deleteButtonLabel(subtree) {
+  if (subtree?.descendants > 0) {
+    return t('remove.all', { count: subtree.descendants + 1 });
   }
-  if (complete) {
-    return t('remove.all', { count: descendantCount + 1 });
-  }
-  return t('remove.everything');
+  return t('remove.confirm');
 }
 
-function describeDeletion(path, version, complete, descendantCount) {
-  if (descendantCount === 0) {
-    return t('remove.text', { path, version });
+function describeDeletion({ path, base, subtree, error }) {
+  if (subtree === null) {
+    return t(error ? 'remove.uncounted' : 'remove.counting');
   }
-  const key = complete ? 'remove.below' : 'remove.atleast';
-  return t(key, { path, version, count: descendantCount });
+  const key = subtree.descendants === 0 ? 'remove.text' : 'remove.below';
+  return t(key, { path, version: base.stat.version, count: subtree.descendants });
 }

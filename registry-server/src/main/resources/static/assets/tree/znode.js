@@ -18,6 +18,7 @@ import './znode-messages.js';
 const MAX_EVENTS = 100;
 const MAX_CHILDREN = 100;
 const RELOAD_DELAY_MS = 100;
+const RETRY_DELAY_MS = 2_000;
 
 let selected = null;
 let recursive = false;
@@ -34,6 +35,7 @@ export function select(path) {
     error: null,
     events: [],
     changes: [],
+    changesError: null,
     status: 'connecting',
     wasConnected: false,
     close: () => {},
@@ -61,18 +63,21 @@ async function load(selection) {
     selection.error = null;
   } catch (error) {
     selection.error = error;
-    if (error.status === 404) {
+    if (!error.isTemporary) {
       selection.znode = null;
     }
   }
   redraw();
-  selection.changes = await callApi(
-    'GET',
-    'changes?limit=20&path=' + encodeURIComponent(selection.path),
-  ).then(
-    (answer) => answer.changes,
-    () => selection.changes,
-  );
+  try {
+    const query = 'changes?limit=20&path=' + encodeURIComponent(selection.path);
+    selection.changes = (await callApi('GET', query)).changes;
+    selection.changesError = null;
+  } catch (error) {
+    selection.changesError = error;
+  }
+  if (selection.error?.isTemporary || selection.changesError?.isTemporary) {
+    scheduleReload(selection, RETRY_DELAY_MS);
+  }
   redraw();
 }
 
@@ -106,11 +111,14 @@ function watch(selection) {
 }
 
 /** Schedules a reload, so that a burst of events causes only one request. */
-function scheduleReload(selection) {
+function scheduleReload(selection, delay = RELOAD_DELAY_MS) {
+  if (selection !== selected) {
+    return;
+  }
   selection.timer ??= setTimeout(() => {
     selection.timer = null;
     load(selection);
-  }, RELOAD_DELAY_MS);
+  }, delay);
 }
 
 function renderBreadcrumbs(path) {
@@ -212,11 +220,13 @@ function renderChildList(path, children) {
 }
 
 function renderChanges() {
-  if (selected.changes.length === 0) {
+  const error = selected.error ? null : selected.changesError;
+  if (selected.changes.length === 0 && !error) {
     return nothing;
   }
   return html`<section class="card">
     <h2>${t('changes.title')}</h2>
+    ${error ? renderError(error) : nothing}
     <ul class="happened">
       ${selected.changes.map(renderChange)}
     </ul>
@@ -265,7 +275,7 @@ function renderLiveChanges() {
 
 function renderEvent({ event, path, at }) {
   return html`<li class="arrived">
-    <time class="soft">${formatTime(at)}</time
+    <time class="soft">${t('watch.at', { at: formatTime(at) })}</time
     ><span class="pill ${eventTone(event)}">${t('watch.' + event)}</span
     ><a class="code" href=${znodeLink(path)}>${path}</a>
   </li>`;

@@ -161,7 +161,7 @@ class BackupController {
 	private static void requireSamePlan(RestoreView plan, String fingerprint) {
 		if (!plan.fingerprint().equals(fingerprint)) {
 			throw Problem.RESTORE_CHANGED.exception(
-					"The restore would write other znodes than its preview has shown: %d are missing now, and %d have changed."
+					"The restore would write other znodes than its preview has shown: it would create %d, and overwrite %d."
 						.formatted(plan.created().count(), plan.changed().count()));
 		}
 	}

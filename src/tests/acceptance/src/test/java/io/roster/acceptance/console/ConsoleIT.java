@@ -161,8 +161,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			Http.put(server("/api/v1/znodes?path=/console"), "{\"data\":\"somebody else's\"}");
 			console.dialog().getByText("Write", new Locator.GetByTextOptions().setExact(true)).click();
 			assertThat(console.dialog().getByText("Somebody wrote version 1")).isVisible();
-			console.press(console.dialog(), "Replace it with my data");
-			console.agree("Write");
+			console.agree("Replace it with my data");
 			assertThat(console.main().locator("pre")).hasText("mine");
 
 			Http.post(server("/api/v1/znodes"), "{\"path\":\"/console/below\"}");
