@@ -188,7 +188,8 @@
               <sourceDirs>
                 <sourceDir>src/test/kotlin</sourceDir>
               </sourceDirs>
-              <jvmTarget>17</jvmTarget>
+              <!-- The highest target of the Kotlin that Spring Boot 4.0 brings. -->
+              <jvmTarget>24</jvmTarget>
               <javaParameters>true</javaParameters>
               <useDaemon>false</useDaemon>
             </configuration>
