@@ -34,7 +34,7 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          java-version: 17
+          java-version: 25
           cache: maven
       - run: ./mvnw${{ runner.os == 'Windows' && '.cmd' || '' }} -B -ntp verify
       - uses: actions/upload-artifact@v4

@@ -23,7 +23,7 @@ jobs:
     container:
       image: debian:12
       env:
-        # Without it, JDK 17 takes file names and arguments for ASCII.
+        # Without it, Java takes file names and arguments for ASCII.
         LANG: C.UTF-8
       options: --init --cap-add NET_ADMIN --cap-add SYS_ADMIN --security-opt apparmor=unconfined
     timeout-minutes: 90
@@ -36,14 +36,11 @@ jobs:
       - uses: actions/setup-java@v5
         with:
           distribution: temurin
-          # The last one is the default.
-          java-version: |
-            25
-            17
+          java-version: 25
       # For ESLint, the console's unit tests, and clients of Eureka and Consul in Node.js.
       - uses: actions/setup-node@v5
         with:
-          node-version: 22
+          node-version: 26
       # For ShellCheck, MySQL, Consul and Gradle.
       - uses: mamba-org/setup-micromamba@v2
       - run: git config --global --add safe.directory "$PWD"
@@ -57,7 +54,7 @@ jobs:
           restore-keys: |
             maven-${{ inputs.name }}-
             maven-
-      - run: ROSTER_SECOND_JDK="$JAVA_HOME_25_X64" ${{ inputs.command }}
+      - run: ${{ inputs.command }}
         shell: bash
       - uses: actions/upload-artifact@v4
         if: failure()
@@ -66,4 +63,3 @@ jobs:
           path: |
             **/target/*-reports/
             **/target/**/*.log
-            target/second-jdk-logs.tar

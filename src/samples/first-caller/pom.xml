@@ -15,6 +15,7 @@
   <version>1.0.0</version>
 
   <properties>
+    <java.version>25</java.version>
     <!-- The tests log to target/surefire-reports. The JVM options avoid warnings about the agent of Mockito. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <argLine>-XX:+EnableDynamicAgentLoading -Xshare:off</argLine>

@@ -17,6 +17,10 @@
   <version>1.0.0</version>
   <packaging>pom</packaging>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -14,6 +14,10 @@
   <artifactId>scheduled-task</artifactId>
   <version>1.0.0</version>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

@@ -16,6 +16,10 @@
   <version>1-SNAPSHOT</version>
   <description>Spring Boot Admin with Eureka's client, for SpringBootAdminIT</description>
 
+  <properties>
+    <java.version>25</java.version>
+  </properties>
+
   <dependencyManagement>
     <dependencies>
       <dependency>

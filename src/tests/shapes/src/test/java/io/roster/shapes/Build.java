@@ -105,8 +105,7 @@ final class Build {
 		List<String> arguments = List.of("-cp", classPath, SpringApplicationAotProcessor.class.getName(),
 				RentalApplication.class.getName(), sources.toString(), resources.toString(), proxies.toString(),
 				"com.example", "rental");
-		try (Program processor = new Program(this.folder.getFileName() + "-build", Program.OWN_JDK, this.folder,
-				arguments)) {
+		try (Program processor = new Program(this.folder.getFileName() + "-build", this.folder, arguments)) {
 			assertThat(processor.awaitEnd()).as(processor::output).isZero();
 		}
 		FileSystemUtils.copyRecursively(resources, this.classes);

@@ -21,7 +21,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A Java process, whose output is in {@code target/NAME.log}. */
 final class Program implements AutoCloseable {
 
-	static final Path OWN_JDK = Path.of(System.getProperty("java.home"));
+	private static final Path JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
 	static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("shapes.timeout", 240));
 
@@ -29,9 +29,9 @@ final class Program implements AutoCloseable {
 
 	private final Process process;
 
-	Program(String name, Path jdk, Path folder, List<String> arguments) throws IOException {
-		List<String> command = new ArrayList<>(List.of(jdk.resolve("bin/java").toString(), "-Xmx256m",
-				"-Duser.home=" + folder, "-Djava.io.tmpdir=" + folder));
+	Program(String name, Path folder, List<String> arguments) throws IOException {
+		List<String> command = new ArrayList<>(
+				List.of(JAVA.toString(), "-Xmx256m", "-Duser.home=" + folder, "-Djava.io.tmpdir=" + folder));
 		// The options of the tests' own JVM shorten the start.
 		for (String option : ManagementFactory.getRuntimeMXBean().getInputArguments()) {
 			if (option.startsWith("-XX:")) {

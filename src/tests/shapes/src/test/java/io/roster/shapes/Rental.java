@@ -43,7 +43,7 @@ final class Rental implements AutoCloseable {
 		List<String> arguments = new ArrayList<>(
 				List.of("-XX:ActiveProcessorCount=" + shape.processors(), "-Dlogging.pattern.console=" + LOG_PATTERN));
 		arguments.addAll(new Build(shape, withRoster, folder).run());
-		this.program = new Program(this.name, shape.jdk(), folder, arguments);
+		this.program = new Program(this.name, folder, arguments);
 	}
 
 	private void writeSettings(Shape shape, Path folder) throws IOException {

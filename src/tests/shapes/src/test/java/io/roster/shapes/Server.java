@@ -28,7 +28,7 @@ final class Server implements AutoCloseable {
 	/** Starts the process. The first call waits until the server is ready. */
 	Server(String connectString, Path folder) throws IOException {
 		this.connectString = connectString;
-		this.program = new Program("server", Program.OWN_JDK, folder, List.of("-jar", System.getProperty("server.jar"),
+		this.program = new Program("server", folder, List.of("-jar", System.getProperty("server.jar"),
 				"--server.port=0", "--spring.cloud.zookeeper.connect-string=" + connectString));
 	}
 

@@ -1,7 +1,5 @@
 package io.roster.shapes;
 
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -13,10 +11,8 @@ import java.util.stream.Stream;
  */
 enum Shape {
 
-	UNPACKED, JAR, JAR_ON_SECOND_JDK, WAR, BOOTSTRAP_STARTER, PARENT_CONTEXT, LAZY_INITIALIZATION, AHEAD_OF_TIME,
-	MANAGEMENT_PORT, VIRTUAL_THREADS, ONE_PROCESSOR;
-
-	private static final String SECOND_JDK = System.getProperty("shapes.second-jdk", "");
+	UNPACKED, JAR, WAR, BOOTSTRAP_STARTER, PARENT_CONTEXT, LAZY_INITIALIZATION, AHEAD_OF_TIME, MANAGEMENT_PORT,
+	VIRTUAL_THREADS, ONE_PROCESSOR;
 
 	/**
 	 * Returns the shapes that the property {@code shapes} names, or all for {@code all}.
@@ -30,22 +26,7 @@ enum Shape {
 		if (!names.isEmpty()) {
 			return Stream.of(names.split(",")).map(Shape::valueOf).toList();
 		}
-		List<Shape> shapes = new ArrayList<>(List.of(JAR, BOOTSTRAP_STARTER));
-		if (!SECOND_JDK.isEmpty()) {
-			shapes.add(JAR_ON_SECOND_JDK);
-		}
-		return shapes;
-	}
-
-	Path jdk() {
-		boolean lacksVirtualThreads = this == VIRTUAL_THREADS && Runtime.version().feature() < 21;
-		if (this != JAR_ON_SECOND_JDK && !lacksVirtualThreads) {
-			return Program.OWN_JDK;
-		}
-		if (SECOND_JDK.isEmpty()) {
-			throw new IllegalStateException(this + " needs a second JDK. Name its folder with -Dshapes.second-jdk");
-		}
-		return Path.of(SECOND_JDK);
+		return List.of(JAR, BOOTSTRAP_STARTER);
 	}
 
 	/** With few processors, Java has other defaults than on most servers. */
