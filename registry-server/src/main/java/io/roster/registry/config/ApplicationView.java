@@ -23,6 +23,8 @@ record ApplicationView(
 				example = "12") long ageMs,
 		@Schema(example = "bikesvc") String application,
 		@Schema(description = "By name") SortedMap<String, PropertyView> properties,
+		@Schema(description = "The version of each list, by its name. It changes with each element",
+				example = "{\"routes\": \"" + ListVersion.EXAMPLE + "\"}") SortedMap<String, String> lists,
 		@Schema(description = "The deleted properties, by name. IN_USE means that an instance has dropped the value") SortedMap<String, UsageView> deleted,
 		@Schema(description = "How many running instances import these properties, or do not report",
 				example = "3") int instances,
@@ -43,8 +45,8 @@ record ApplicationView(
 		shown.replaceAll((key, property) -> property.maskedFor(access, reasons::mask));
 		SortedMap<String, UsageView> shownDeleted = new TreeMap<>(this.deleted);
 		shownDeleted.replaceAll((key, usage) -> usage.withReasons(reasons::mask));
-		return new ApplicationView(this.revision, this.stale, this.ageMs, this.application, shown, shownDeleted,
-				this.instances, this.nearest);
+		return new ApplicationView(this.revision, this.stale, this.ageMs, this.application, shown, this.lists,
+				shownDeleted, this.instances, this.nearest);
 	}
 
 }

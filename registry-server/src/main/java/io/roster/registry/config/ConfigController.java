@@ -39,6 +39,12 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class ConfigController {
 
+	private static final String LIST_VERSION = "The version that the property's list must have, from the field lists "
+			+ "of the application. 0 for no list.";
+
+	private static final String CHANGED = "Another version is current, of the property or of its list (`listVersion`). "
+			+ "Nothing was changed.";
+
 	private final VersionReader versions;
 
 	private final ConfigWriter writer;
@@ -96,19 +102,23 @@ class ConfigController {
 	@Operation(summary = "Write a property",
 			description = "Rejected are whole files, encrypted values that cannot be decrypted, and placeholders "
 					+ "that refer to the property itself.")
-	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
+	@ApiResponse(responseCode = "412", description = CHANGED)
 	@PutMapping("/{application}/{key}")
 	CompletableFuture<ResponseEntity<PropertyView>> write(@PathVariable String application, @PathVariable String key,
 			@RequestBody ValueBody body,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
 			@RequestHeader(name = HttpHeaders.IF_NONE_MATCH, required = false) @Nullable String ifNoneMatch,
+			@Parameter(description = LIST_VERSION,
+					example = ListVersion.EXAMPLE) @RequestParam(required = false) @Nullable String listVersion,
 			HttpServletRequest request) {
 		PropertyKey valid = PropertyKey.createValidated(application, key);
-		Precondition condition = Precondition.fromHeaders(ifMatch, ifNoneMatch);
+		Precondition condition = Precondition.fromHeaders(ifMatch, ifNoneMatch)
+			.withListVersion("listVersion", listVersion);
 		String value = body.requireValue();
 		List<Edit> edits = List.of(new Edit(valid, value, condition));
 		this.rules.validate(edits);
 		this.rules.requireNoFile(valid, value);
+		this.rules.requireNoTypo(valid);
 		Author author = Author.of(request, body.reason());
 		Boolean masked = edits.get(0).carriesMask() ? true : null;
 		return this.writer.write(edits, author).thenApply((step) -> {
@@ -124,14 +134,16 @@ class ConfigController {
 	 */
 	@Operation(summary = "Delete a property", description = "Running applications return to their own value.")
 	@ApiResponse(responseCode = "404", description = "The property does not exist.")
-	@ApiResponse(responseCode = "412", description = "Another version is current. Nothing was changed.")
+	@ApiResponse(responseCode = "412", description = CHANGED)
 	@ResponseStatus(HttpStatus.NO_CONTENT)
 	@DeleteMapping("/{application}/{key}")
 	CompletableFuture<ResponseEntity<@Nullable Void>> delete(@PathVariable String application, @PathVariable String key,
 			@RequestHeader(name = HttpHeaders.IF_MATCH, required = false) @Nullable String ifMatch,
+			@Parameter(description = LIST_VERSION,
+					example = ListVersion.EXAMPLE) @RequestParam(required = false) @Nullable String listVersion,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
 		Edit deletion = new Edit(PropertyKey.createValidated(application, key), null,
-				Precondition.fromHeaders(ifMatch, null));
+				Precondition.fromHeaders(ifMatch, null).withListVersion("listVersion", listVersion));
 		return this.writer.write(List.of(deletion), Author.of(request, reason))
 			.thenApply((written) -> ResponseEntity.noContent().build());
 	}

@@ -79,7 +79,8 @@ public class ConfigViews {
 		String revision = Long.toString(config.requireLoadedValues().revision());
 		ContextUsage contextUsage = this.usage.forContext(application);
 		SortedMap<String, PropertyView> properties = new TreeMap<>();
-		config.getProperties(application).forEach((key, nodes) -> {
+		Map<String, PropertyNodes> stored = config.getProperties(application);
+		stored.forEach((key, nodes) -> {
 			PropertyKey property = new PropertyKey(application, key);
 			PropertyVersion current = config.getCurrentVersion(property, nodes);
 			long version = Long.parseLong(current.version());
@@ -96,8 +97,8 @@ public class ConfigViews {
 		if (contextUsage.countInstances() == 0) {
 			similarName = this.usage.findSimilarName(application);
 		}
-		return new ApplicationView(revision, stale, ageMs, application, properties, deleted,
-				contextUsage.countInstances(), similarName);
+		return new ApplicationView(revision, stale, ageMs, application, properties, new StoredLists(stored).versions(),
+				deleted, contextUsage.countInstances(), similarName);
 	}
 
 	private SortedMap<String, UsageView> findDeletedProperties(ConfigSnapshot config, String application,

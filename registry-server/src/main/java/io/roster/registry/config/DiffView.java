@@ -10,6 +10,7 @@ import java.util.function.Predicate;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.discovery.report.HiddenList;
 import io.roster.registry.config.file.ConfigFile;
 import io.roster.registry.config.file.Expansion;
 import io.roster.registry.config.file.FileFormat;
@@ -26,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "ConfigurationDiff", description = "What a file would change.")
 public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		@Schema(description = "What is stored as it is in the file") List<Line> unchanged,
+		@Schema(description = "The lists that the changes touch, as the condition of a step") @JsonInclude(JsonInclude.Include.NON_EMPTY) List<ListVersion> lists,
 		@Schema(description = "What acts differently than in Spring Cloud Config Server",
 				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings,
 		@Schema(description = "The format in which the file was read. Only with checkProperties") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FileFormat format,
@@ -37,7 +39,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * spelling or a shorter list.
 	 */
 	static DiffView compare(String application, ConfigFile file, ConfigSnapshot config) {
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null, application);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), null, null, application);
 		file.profiles().forEach((name, values) -> {
 			Predicate<String> isReplaced = file.replacedBy(values.keySet());
 			diff.addProfile(application, name, values, config, isReplaced);
@@ -53,7 +55,7 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
 		profiles.addAll(storedProfiles(application, config));
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), null, null, application);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), null, null, application);
 		for (String name : profiles) {
 			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), config, (key) -> true);
 		}
@@ -81,17 +83,18 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	}
 
 	DiffView withWarnings(List<String> messages) {
-		return new DiffView(this.changes, this.unchanged, messages, this.format, this.application);
+		return new DiffView(this.changes, this.unchanged, this.lists, messages, this.format, this.application);
 	}
 
 	DiffView withFormat(@Nullable FileFormat format) {
-		return new DiffView(this.changes, this.unchanged, this.warnings, format, this.application);
+		return new DiffView(this.changes, this.unchanged, this.lists, this.warnings, format, this.application);
 	}
 
 	@Override
 	public DiffView maskedFor(SecretAccess access) {
 		return new DiffView(Line.maskAll(this.changes, this.application, access),
-				Line.maskAll(this.unchanged, this.application, access), this.warnings, this.format, this.application);
+				Line.maskAll(this.unchanged, this.application, access), this.lists, this.warnings, this.format,
+				this.application);
 	}
 
 	/**
@@ -104,7 +107,15 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		Set<String> keys = new TreeSet<>(values.keySet());
 		keys.addAll(stored.keySet().stream().filter(isReplaced).toList());
 		MaskedLists.requireMasksInPlace(stored, values);
+		int earlierChanges = this.changes.size();
 		keys.forEach((key) -> addLine(profile, key, stored.get(key), values.get(key)));
+		StoredLists storedLists = new StoredLists(stored);
+		this.changes.stream()
+			.skip(earlierChanges)
+			.map((line) -> HiddenList.listOf(line.key))
+			.filter(Objects::nonNull)
+			.distinct()
+			.forEach((list) -> this.lists.add(new ListVersion(profile, list, storedLists.versionOf(list))));
 	}
 
 	/**

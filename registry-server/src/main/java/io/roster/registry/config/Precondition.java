@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
  *
  * @param version the expected version, {@link #ANY}, {@link #NONE}, or {@code null} for
  * an unconditional change
+ * @param listVersion the expected version of the list to which the property belongs, or
+ * {@code null} for any
  */
-public record Precondition(@Nullable String version) {
+public record Precondition(@Nullable String version, @Nullable String listVersion) {
 
 	/**
 	 * The marker for a property that must exist, in any version.
@@ -26,6 +28,24 @@ public record Precondition(@Nullable String version) {
 	 * The representation of {@link #NONE} in a JSON body. No transaction has this zxid.
 	 */
 	public static final String NO_VERSION = "0";
+
+	Precondition(@Nullable String version) {
+		this(version, null);
+	}
+
+	/**
+	 * Returns this condition with that of the property's list, rejecting a text that is
+	 * no version of a list.
+	 * @param field the name of the field, for the error message
+	 * @param expected the version, {@link #NO_VERSION}, or {@code null} for no condition
+	 */
+	public Precondition withListVersion(String field, @Nullable String expected) {
+		if (expected != null && !expected.matches("0|[0-9a-f]{32}")) {
+			throw new InvalidRequestException(field, field
+					+ " takes the version of a list, as the field lists of an answer has it, or \"0\" for no list.");
+		}
+		return new Precondition(this.version, expected);
+	}
 
 	/**
 	 * Parses the expected version in a request body, rejecting a value that is not a

@@ -1,10 +1,13 @@
 package io.roster.registry.config;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 
+import io.roster.discovery.report.HiddenList;
 import io.roster.http.problem.InvalidRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -14,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "ConfigurationStep", description = "Changes that are made together.")
 record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nullable Item> changes,
-		@Schema(description = "Why.", example = "new tariff") @Nullable String reason) {
+		@Schema(description = "Why.", example = "new tariff") @Nullable String reason,
+		@Schema(description = "The versions that lists must have, if the changes touch them.") @Nullable List<@Nullable ListVersion> lists) {
 
 	/**
 	 * Converts the changes to edits.
@@ -25,6 +29,7 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 		if (this.changes == null || this.changes.isEmpty()) {
 			throw new InvalidRequestException("changes", "changes is a list of at least one change.");
 		}
+		Map<PropertyKey, String> listVersions = listVersions(application);
 		List<Edit> edits = new ArrayList<>();
 		Set<PropertyKey> keys = new HashSet<>();
 		for (Item item : this.changes) {
@@ -37,9 +42,27 @@ record StepBody(@Schema(description = "Each property once.") @Nullable List<@Nul
 			if (!keys.add(key)) {
 				throw new InvalidRequestException(field, key + " is changed twice. Name each property once.");
 			}
-			edits.add(new Edit(key, item.value(), Precondition.ofVersion(field + ".version", item.version())));
+			String list = HiddenList.listOf(key.key());
+			String listVersion = (list != null) ? listVersions.get(new PropertyKey(key.application(), list)) : null;
+			Precondition condition = Precondition.ofVersion(field + ".version", item.version());
+			edits.add(new Edit(key, item.value(), condition.withListVersion("lists", listVersion)));
 		}
 		return edits;
+	}
+
+	private Map<PropertyKey, String> listVersions(String application) {
+		Map<PropertyKey, String> versions = new HashMap<>();
+		if (this.lists == null) {
+			return versions;
+		}
+		for (ListVersion list : this.lists) {
+			if (list == null || list.name() == null || list.version() == null) {
+				throw new InvalidRequestException("lists", "Each entry of lists needs a name and a version.");
+			}
+			versions.put(new PropertyKey(PropertyKey.withProfile(application, list.profile()), list.name()),
+					list.version());
+		}
+		return versions;
 	}
 
 	private static boolean hasEitherValueOrDelete(Item item) {

@@ -20,6 +20,7 @@ import io.roster.registry.config.file.RepositoryFiles;
 import io.roster.registry.shared.changes.Author;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
@@ -59,6 +60,8 @@ class StepController {
 	 * Validates the changes, applies them atomically, and returns their version and time.
 	 */
 	@Operation(summary = "Change several properties", description = "All or none, in one transaction of up to 1 MB.")
+	@ApiResponse(responseCode = "412",
+			description = "A property, or one of the `lists`, has another version. Nothing was changed.")
 	@PostMapping("/config/{application}")
 	CompletableFuture<StepView> changeProperties(@PathVariable String application, @RequestBody StepBody body,
 			HttpServletRequest request) {

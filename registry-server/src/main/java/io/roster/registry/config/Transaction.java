@@ -76,6 +76,7 @@ final class Transaction {
 		this.recordedReason = (reversal != null) ? reversal.mark(author.reason()) : author.reason();
 		this.snapshot = config.requireLoadedValues();
 		this.values = new ValueOperations(this.snapshot, znodes);
+		this.guards.addAll(ListGuard.toChecks(config, edits));
 		edits.forEach((edit) -> add(edit, reversal != null));
 		budget.requireRoom(config, this.growth);
 		this.guards.addAll(guard.toChecks(config.records()));

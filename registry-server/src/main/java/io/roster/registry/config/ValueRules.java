@@ -38,6 +38,11 @@ public class ValueRules {
 	 */
 	private static final Pattern NON_ENTRY_LINE = Pattern.compile("\\s.*|#.*|-(?:\\s.*|--)?|");
 
+	private static final Pattern BRACKETS = Pattern.compile("\\[(?:[^\\[\\]]|\\[[^\\[\\]]*+])*+]");
+
+	/** A space at either end of a part of a name, or the beginning of a value. */
+	private static final Pattern TYPO = Pattern.compile("\\p{Z}(?:[.\\[]|$)|[.:]\\p{Z}|=");
+
 	private final ConfigTree tree;
 
 	/**
@@ -82,6 +87,21 @@ public class ValueRules {
 					"The value is a whole YAML or properties file. Use 'roster config import', or write each property "
 							+ "by itself, such as ride.price. To write the text as one value all the same, "
 							+ "use POST /api/v1/config/" + key.application() + ".");
+		}
+	}
+
+	/**
+	 * Rejects a new name that would look like another one, or that includes its value. A
+	 * step does not need this check, because a file has such a name only in quotes or
+	 * with escapes.
+	 */
+	void requireNoTypo(PropertyKey key) {
+		boolean hasTypo = TYPO.matcher(BRACKETS.matcher(key.key()).replaceAll("[]")).find();
+		if (hasTypo && !this.tree.getProperties(key.application()).containsKey(key.key())) {
+			throw new InvalidRequestException("key",
+					("The name '%s' has a stray space, or includes a value. Give only the name, such as ride.price. "
+							+ "Write such a key of a map in brackets: labels[a=b].")
+						.formatted(key.key()));
 		}
 	}
 

@@ -247,6 +247,76 @@ class ConfigStepTests extends AbstractServerTests {
 		assertThat(answer.body().contains("The list users has masked passwords")).isEqualTo(status == 400);
 	}
 
+	@Test
+	void aChangeDoesNotLandOnAnElementThatHasMovedToItsIndex() throws Exception {
+		step("moved", "{'key':'r[0].id','value':'a'},{'key':'r[1].id','value':'b'},{'key':'r[1].timeout','value':'5'},"
+				+ "{'key':'r[2].id','value':'c'},{'key':'r[2].timeout','value':'5'}");
+		String seen = listVersion("moved", "r");
+		step("moved", "{'key':'r[0].id','value':'b'},{'key':'r[0].timeout','value':'5'},{'key':'r[1].id','value':'c'},"
+				+ "{'key':'r[2].id','delete':true},{'key':'r[2].timeout','delete':true}");
+		String path = "/api/v1/config/moved/r%5B1%5D.timeout?listVersion=";
+		String value = ApiClient.body("value", "9");
+		Problems.assertProblem(this.api.send("PUT", path + seen, value), 412, "config-changed");
+		Problems.assertProblem(this.api.send("DELETE", path + seen), 412, "config-changed");
+		Problems.assertProblem(this.api.send("PUT", path + "latest", value), 400, "invalid-request");
+		assertThat(values("moved")).contains("r[1].timeout=5");
+
+		String current = listVersion("moved", "r");
+		step("moved", "{'key':'other[0]','value':'1'},{'key':'r[0].id','value':'x','profile':'dev'}");
+		assertThat(this.api.send("PUT", path + current, value).statusCode()).isEqualTo(200);
+		assertThat(values("moved")).contains("r[1].timeout=9");
+	}
+
+	@Test
+	void theListsOfAComparisonAreTheConditionOfItsStep() throws Exception {
+		step("listed", "{'key':'s[0]','value':'a','profile':'dev'},{'key':'errors[404]','value':'x'}");
+		String file = "errors[404]: y\n---\nspring.config.activate.on-profile: dev\ns: [b]";
+		String changes = "{'changes':[{'key':'s[0]','value':'b','profile':'dev'},{'key':'errors[404]','value':'y'}],'lists':%s}"
+			.replace('\'', '"');
+		JsonNode seen = ApiClient.json(diff("listed", file)).get("lists");
+		step("listed", "{'key':'s[1]','value':'late','profile':'dev'}");
+		HttpResponse<String> refused = this.api.send("POST", "/api/v1/config/listed", changes.formatted(seen));
+		Problems.assertProblem(refused, 412, "config-changed");
+		assertThat(refused.body()).contains("The list 's' of listed,dev has changed");
+		Problems.assertProblem(this.api.send("POST", "/api/v1/config/listed", changes.formatted("[{}]")), 400,
+				"invalid-request");
+
+		JsonNode current = ApiClient.json(diff("listed", file)).get("lists");
+		step("listed", "{'key':'errors[500]','value':'a map has no order'}");
+		assertThat(this.api.send("POST", "/api/v1/config/listed", changes.formatted(current)).statusCode())
+			.isEqualTo(200);
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
+			'ride.price '      | 400
+			'ride.price\u00a0' | 400
+			ride. price        | 400
+			ride.stops [0]     | 400
+			ride.z=3           | 400
+			ride.z: 3          | 400
+			labels[a=b ]       | 200
+			cities.New York    | 200
+			hosts.db:5432      | 200
+			""")
+	void aNewNameHasNoStraySpaceAndNoValue(String key, int status) throws Exception {
+		String path = "/api/v1/config/typos/" + UriUtils.encode(key, "UTF-8");
+		assertThat(this.api.send("PUT", path, ApiClient.body("value", "1")).statusCode()).isEqualTo(status);
+	}
+
+	@Test
+	void aStoredNameWithAStraySpaceCanBeChangedAndDeleted() throws Exception {
+		this.nodes.write("/config/stray/ride.price ", "1");
+		assertThat(values("stray")).hasSize(1);
+		String path = "/api/v1/config/stray/ride.price%20";
+		assertThat(this.api.send("PUT", path, ApiClient.body("value", "2")).statusCode()).isEqualTo(200);
+		assertThat(this.api.send("DELETE", path).statusCode()).isEqualTo(204);
+	}
+
+	private String listVersion(String application, String list) throws Exception {
+		return this.api.json("/api/v1/config/" + application).get("lists").get(list).asString();
+	}
+
 	private HttpResponse<String> editorDiff(String text) throws Exception {
 		return this.api.send("POST", "/api/v1/config/twice/file/diff?checkProperties=true",
 				ApiClient.body("text", text));

@@ -30,6 +30,8 @@ final class ReversalPlan {
 
 	private final List<DiffView.Line> lines = new ArrayList<>();
 
+	private final List<ReversalView.Gap> gaps = new ArrayList<>();
+
 	ReversalPlan(ApplicationHistory history, Step step) {
 		this.application = history.application();
 		this.step = step;
@@ -38,15 +40,32 @@ final class ReversalPlan {
 
 	/** Adds an edit, unless the property has this value. {@code null} deletes it. */
 	void bringBack(PropertyHistory property, @Nullable String value) {
-		PropertyKey key = property.key();
-		PropertyNodes current = property.current();
+		change(property.key(), property.current(), value, null);
+	}
+
+	/**
+	 * Adds an edit like {@link #bringBack}.
+	 * @param listVersion the version that the property's list must keep, or {@code null}
+	 */
+	void change(PropertyKey key, @Nullable PropertyNodes current, @Nullable String value,
+			@Nullable String listVersion) {
 		String storedValue = (current != null) ? current.value() : null;
 		if (!Objects.equals(storedValue, value)) {
 			String version = (current != null) ? current.version() : Precondition.NO_VERSION;
-			this.edits.add(new Edit(key, value, Precondition.ofVersion("version", version)));
+			this.edits.add(new Edit(key, value,
+					Precondition.ofVersion("version", version).withListVersion("listVersion", listVersion)));
 			this.lines.add(new DiffView.Line(PropertyKey.profileOf(key.application()), key.key(), storedValue, value,
 					version, null));
 		}
+	}
+
+	void addGap(String context, String missingElement) {
+		this.gaps.add(new ReversalView.Gap(PropertyKey.profileOf(context), missingElement));
+	}
+
+	/** Returns the gaps that the edits leave in lists. */
+	List<ReversalView.Gap> gaps() {
+		return this.gaps;
 	}
 
 	/** Returns the step that is undone, or whose values come back. */
@@ -73,6 +92,16 @@ final class ReversalPlan {
 	String fingerprint() {
 		List<DiffView.Line> masked = DiffView.Line.maskAll(this.lines, this.application, SecretAccess.NONE);
 		return DigestUtils.md5DigestAsHex(JsonMapper.shared().writeValueAsBytes(masked));
+	}
+
+	/**
+	 * Returns a checksum of the lines, of their lists, and of the warnings. The lines of
+	 * an undo stay the same while the values around them change.
+	 */
+	String fingerprintWithSurroundings() {
+		List<Precondition> conditions = this.edits.stream().map(Edit::condition).toList();
+		return DigestUtils.md5DigestAsHex(
+				JsonMapper.shared().writeValueAsBytes(List.of(fingerprint(), conditions, this.gaps, deletesMost())));
 	}
 
 	/** Returns the number of values that the application has in all its profiles. */

@@ -42,11 +42,14 @@ class Reversals {
 	private final WriterThreads threads;
 
 	/** Plans the undo of a step, by default of the latest. */
-	CompletableFuture<ReversalPlan> planUndo(String application, @Nullable String version) {
-		return Tasks.withTimeout(readHistory(application).thenApplyAsync(
-				(history) -> validate(
-						Undo.plan(history, history.requireStep(version), this.changes::hasTransaction, Instant.now())),
-				this.threads::execute));
+	CompletableFuture<ReversalPlan> planUndo(String application, @Nullable String version, boolean closeGaps) {
+		return Tasks
+			.withTimeout(
+					readHistory(application)
+						.thenApplyAsync(
+								(history) -> validate(Undo.plan(history, history.requireStep(version),
+										this.changes::hasTransaction, Instant.now(), closeGaps)),
+								this.threads::execute));
 	}
 
 	/** Returns the guard for a plan that is made afterwards. */

@@ -2,12 +2,21 @@ package io.roster.registry.config.history;
 
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
+import io.roster.discovery.report.HiddenList;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.config.OldVersions;
 import io.roster.registry.config.PropertyKey;
+import io.roster.registry.config.PropertyNodes;
+import io.roster.registry.config.StoredLists;
 import io.roster.registry.config.history.PropertyHistory.PastValue;
 import io.roster.registry.config.history.Refusal.Cause;
 import io.roster.registry.shared.problem.Problem;
@@ -24,9 +33,11 @@ final class Undo {
 	/**
 	 * Compares the step with the stored values.
 	 * @param isLogged tells whether the change log has an entry of a transaction
+	 * @param closeGaps whether to renumber the lists in which the undo leaves a gap
 	 * @throws ProblemException if the step cannot be undone as a whole
 	 */
-	static ReversalPlan plan(ApplicationHistory history, Step step, Predicate<String> isLogged, Instant now) {
+	static ReversalPlan plan(ApplicationHistory history, Step step, Predicate<String> isLogged, Instant now,
+			boolean closeGaps) {
 		if (OldVersions.mayHaveForgottenSince(step.at(), now)) {
 			throw incomplete(step, Refusal.of(Cause.TOO_OLD), Refusal.MAY_BE_FORGOTTEN);
 		}
@@ -35,7 +46,7 @@ final class Undo {
 				&& !new OriginalSteps(history, isLogged).contains(step)) {
 			throw incomplete(step, Refusal.of(Cause.RESTORED), Refusal.MAY_BE_COPY);
 		}
-		ReversalPlan plan = new ReversalPlan(history, step);
+		Map<PropertyKey, PastValue> earlierValues = new HashMap<>();
 		List<PropertyKey> writtenAgain = new ArrayList<>();
 		for (PropertyHistory property : history.properties()) {
 			Integer number = property.numberOf(step);
@@ -43,7 +54,7 @@ final class Undo {
 				requireNoPartOf(step, property);
 			}
 			else if (property.isCurrent(number)) {
-				plan.bringBack(property, requireKnown(property.valueBefore(number), step, property.key()).value());
+				earlierValues.put(property.key(), requireKnown(property.valueBefore(number), step, property.key()));
 			}
 			else {
 				writtenAgain.add(property.key());
@@ -52,7 +63,52 @@ final class Undo {
 		if (!writtenAgain.isEmpty()) {
 			throw writtenAgain(step, writtenAgain);
 		}
+		ReversalPlan plan = new ReversalPlan(history, step);
+		history.properties()
+			.stream()
+			.collect(Collectors.groupingBy((property) -> property.key().application(), TreeMap::new,
+					Collectors.toList()))
+			.forEach((context, properties) -> addProfile(plan, context, properties, earlierValues, closeGaps));
 		return plan;
+	}
+
+	private static void addProfile(ReversalPlan plan, String context, List<PropertyHistory> properties,
+			Map<PropertyKey, PastValue> earlierValues, boolean closeGaps) {
+		Map<String, PropertyNodes> stored = new HashMap<>();
+		Map<String, String> values = new HashMap<>();
+		for (PropertyHistory property : properties) {
+			String key = property.key().key();
+			PropertyNodes current = property.current();
+			if (current != null) {
+				stored.put(key, current);
+				values.put(key, current.value());
+			}
+			PastValue earlier = earlierValues.get(property.key());
+			if (earlier != null) {
+				values.compute(key, (name, value) -> earlier.value());
+			}
+		}
+		List<String> known = properties.stream().map((property) -> property.key().key()).toList();
+		ListGaps gaps = new ListGaps(known, stored.keySet(), values.keySet());
+		if (closeGaps) {
+			addEdits(plan, context, stored, gaps.close(values));
+		}
+		else {
+			addEdits(plan, context, stored, values);
+			gaps.missingElements().forEach((element) -> plan.addGap(context, element));
+		}
+	}
+
+	private static void addEdits(ReversalPlan plan, String context, Map<String, PropertyNodes> stored,
+			Map<String, String> values) {
+		StoredLists lists = new StoredLists(stored);
+		Set<String> keys = new TreeSet<>(stored.keySet());
+		keys.addAll(values.keySet());
+		for (String key : keys) {
+			String list = HiddenList.listOf(key);
+			String listVersion = (list != null) ? lists.versionOf(list) : null;
+			plan.change(new PropertyKey(context, key), stored.get(key), values.get(key), listVersion);
+		}
 	}
 
 	private static void requireNoPartOf(Step step, PropertyHistory property) {

@@ -8,6 +8,7 @@ import io.roster.registry.config.PropertyKey;
 import io.roster.registry.config.StepGuard;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.Reversal;
+import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -36,6 +37,8 @@ class UndoController {
 
 	private static final String REFUSED = "A value was written again since, or the history may be incomplete.";
 
+	private static final String CLOSE_GAPS = "Renumbers the elements of each list in which the undo would leave a gap.";
+
 	private final Reversals reversals;
 
 	@Operation(summary = "List what the undo of a step would change")
@@ -45,18 +48,25 @@ class UndoController {
 	CompletableFuture<ReversalView> previewUndo(@PathVariable String application,
 			@Parameter(description = "The step. By default the latest.",
 					example = "4294967320") @RequestParam(required = false) @Nullable String version,
+			@Parameter(description = CLOSE_GAPS,
+					example = "true") @RequestParam(defaultValue = "false") boolean closeGaps,
 			HttpServletRequest request) {
 		Author author = Author.of(request, null);
-		return plan(application, version).thenApply((plan) -> this.reversals.preview(application, plan, author));
+		return plan(application, version, closeGaps)
+			.thenApply((plan) -> this.reversals.preview(application, plan, author)
+				.withFingerprint(plan.fingerprintWithSurroundings()));
 	}
 
 	/**
 	 * The version is required, because the undo itself becomes the latest step. A request
 	 * that is repeated after a lost response must not undo it.
 	 */
-	@Operation(summary = "Undo a step", description = "Writes a new step, with all profiles that the step has written.")
+	@Operation(summary = "Undo a step", description = "Writes a new step, with all profiles that the step has written. "
+			+ "The field gaps of the preview names the gaps that this leaves in lists, unless closeGaps is set.")
 	@ApiResponse(responseCode = "404", description = "The application has no such step.")
 	@ApiResponse(responseCode = "409", description = REFUSED)
+	@ApiResponse(responseCode = "412",
+			description = "A list or a warning has changed since the preview with this `fingerprint`. Nothing was changed.")
 	@PostMapping
 	CompletableFuture<ReversalView> undo(@PathVariable String application, @RequestBody UndoBody body,
 			HttpServletRequest request) {
@@ -66,17 +76,25 @@ class UndoController {
 		}
 		Author author = Author.of(request, body.reason());
 		Reversal mark = Reversal.undoOf(version);
-		return plan(application, version)
-			.thenCompose((plan) -> this.reversals.write(application, plan, author, mark, StepGuard.NONE));
+		return plan(application, version, Boolean.TRUE.equals(body.closeGaps())).thenCompose((plan) -> {
+			if (body.fingerprint() != null && !body.fingerprint().equals(plan.fingerprintWithSurroundings())) {
+				throw Problem.CONFIG_CHANGED
+					.exception("The values of %s have changed since the preview.".formatted(application));
+			}
+			return this.reversals.write(application, plan, author, mark, StepGuard.NONE);
+		});
 	}
 
-	private CompletableFuture<ReversalPlan> plan(String application, @Nullable String version) {
+	private CompletableFuture<ReversalPlan> plan(String application, @Nullable String version, boolean closeGaps) {
 		return this.reversals.planUndo(PropertyKey.requireValidApplication(application),
-				(version != null) ? Step.requireValidVersion(version) : null);
+				(version != null) ? Step.requireValidVersion(version) : null, closeGaps);
 	}
 
 	@Schema(name = "ConfigurationUndo", description = "The step to undo.")
 	record UndoBody(@Schema(description = "The version of the step.", example = "4294967320") @Nullable String version,
+			@Schema(description = "From the preview. If it would differ by now, nothing is written.",
+					example = "9e107d9d372bb6826bd81d3542a419d6") @Nullable String fingerprint,
+			@Schema(description = CLOSE_GAPS) @Nullable Boolean closeGaps,
 			@Schema(description = "Why.", example = "bad release") @Nullable String reason) {
 	}
 

@@ -199,7 +199,8 @@ class ConfigRollbackTests extends AbstractServerTests {
 		Rollback rollback = new Rollback(history, new ForgottenProperties(List.of()), (version) -> false,
 				Instant.now());
 		assertThat(rollback.plan(Reversal.rollbackTo(good)).edits()).map(Edit::value).containsExactly("1");
-		assertThat(Undo.plan(history, history.requireStep(good), (version) -> false, Instant.now()).edits()).hasSize(1);
+		assertThat(Undo.plan(history, history.requireStep(good), (version) -> false, Instant.now(), false).edits())
+			.hasSize(1);
 	}
 
 	@Test

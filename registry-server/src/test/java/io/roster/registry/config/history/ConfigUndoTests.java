@@ -16,6 +16,7 @@ import io.roster.registry.config.VersionReader;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
@@ -122,9 +123,9 @@ class ConfigUndoTests extends AbstractServerTests {
 		ApplicationHistory history = new ApplicationHistory(tree.read().get(), reader, "aged");
 		Step step = history.steps().get(0);
 		Instant day29 = step.at().plus(Duration.ofDays(29));
-		assertThat(Undo.plan(history, step, (version) -> true, day29).edits()).hasSize(1);
+		assertThat(Undo.plan(history, step, (version) -> true, day29, false).edits()).hasSize(1);
 		assertThatExceptionOfType(ProblemException.class)
-			.isThrownBy(() -> Undo.plan(history, step, (version) -> true, day29.plus(Duration.ofDays(2))))
+			.isThrownBy(() -> Undo.plan(history, step, (version) -> true, day29.plus(Duration.ofDays(2)), false))
 			.withMessageContaining("older than 30 days");
 	}
 
@@ -195,6 +196,53 @@ class ConfigUndoTests extends AbstractServerTests {
 		JsonNode refusal = ApiClient.json(undo("marked", first));
 		assertThat(refusal.get("cause").asString()).isEqualTo("WRITTEN_AGAIN");
 		assertThat(refusal.at("/keys/0/key").asString()).isEqualTo("a");
+	}
+
+	@Test
+	void anUndoNamesTheGapThatItLeavesAndCanCloseIt() throws Exception {
+		step("gap", "{'key':'s[0].host','value':'a'},{'key':'errors[404]','value':'x'}");
+		String second = step("gap", "{'key':'s[1].host','value':'b'},{'key':'errors[410]','value':'y'}");
+		String third = step("gap", "{'key':'s[2].host','value':'c'},{'key':'s[2].password','value':'secret'}");
+		String path = "/api/v1/config/gap/history/undo";
+		assertThat(this.api.json(path + "?version=" + third).has("gaps")).isFalse();
+		assertThat(this.api.json(path + "?version=" + second).get("gaps").findValuesAsString("key"))
+			.containsExactly("s[1]");
+
+		JsonNode closed = this.api.json(path + "?closeGaps=true&version=" + second);
+		assertThat(closed.has("gaps")).isFalse();
+		String body = "{\"version\":\"%s\",\"closeGaps\":true,\"fingerprint\":%s}".formatted(second,
+				closed.get("fingerprint"));
+		assertThat(this.api.send("POST", path, body).statusCode()).isEqualTo(200);
+		assertThat(values("gap")).containsExactly("errors[404]=x", "s[0].host=a", "s[1].host=c",
+				"s[1].password=secret");
+	}
+
+	@Test
+	void anElementThatReturnsToAnEmptyListLeavesAGap() throws Exception {
+		step("emptied,dev", "{'key':'s[0]','value':'a'},{'key':'s[1]','value':'b'}");
+		String last = step("emptied,dev", "{'key':'s[1]','delete':true}");
+		step("emptied,dev", "{'key':'s[0]','delete':true}");
+		assertThat(this.api.json("/api/v1/config/emptied/history/undo?version=" + last).at("/gaps/0"))
+			.isEqualTo(ApiClient.parse(ApiClient.body("profile", "dev", "key", "s[0]")));
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			grown     | {'key':'s[2]','value':'c'}                                | 412
+			moved     | {'key':'s[0]','value':'c'}                                | 412
+			most      | {'key':'a','delete':true},{'key':'b','delete':true}       | 412
+			elsewhere | {'key':'a','value':'2'},{'key':'other[0]','value':'new'}  | 200
+			""")
+	void anUndoIsRefusedIfItsPreviewNoLongerHolds(String name, String meanwhile, int status) throws Exception {
+		String application = "previewed-" + name;
+		step(application, "{'key':'s[0]','value':'a'},{'key':'a','value':'1'},{'key':'b','value':'1'}");
+		String added = step(application, "{'key':'s[1]','value':'b'},{'key':'c','value':'1'}");
+		String path = "/api/v1/config/" + application + "/history/undo";
+		String seen = this.api.json(path).get("fingerprint").asString();
+		step(application, meanwhile);
+		assertThat(this.api.send("POST", path, ApiClient.body("version", added, "fingerprint", seen)).statusCode())
+			.isEqualTo(status);
+		assertThat(values(application).contains("s[1]=b")).isEqualTo(status == 412);
 	}
 
 	private void assertRefused(String application, String version, String cause) throws Exception {

@@ -73,7 +73,9 @@ public record ConfigDiff(String application, JsonObject json) {
 			}
 			changes.add(change);
 		}
-		return new ConfigDiff(this.application, new JsonObject(Map.of("changes", changes)));
+		JsonObject unmasked = new JsonObject(this.json);
+		unmasked.put("changes", changes);
+		return new ConfigDiff(this.application, unmasked);
 	}
 
 	private static List<String> identify(JsonObject entry) {
@@ -141,7 +143,7 @@ public record ConfigDiff(String application, JsonObject json) {
 
 	/**
 	 * Writes the given changes atomically and returns the response. Fails if one of the
-	 * values has been modified concurrently.
+	 * values, or its list, has been modified concurrently.
 	 */
 	public JsonObject write(Api api, List<ConfigEdit> edits, @Nullable String reason) {
 		Set<ConfigEdit> selected = Set.copyOf(edits);
@@ -158,6 +160,9 @@ public record ConfigDiff(String application, JsonObject json) {
 			changes.add(item);
 		}
 		body.put("changes", changes);
+		if (this.json.has("lists")) {
+			body.put("lists", this.json.getArray("lists"));
+		}
 		return api.change("POST", Api.path("/config/%s", this.application), body);
 	}
 

@@ -3,6 +3,7 @@ package io.roster.command.config;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -54,8 +55,14 @@ final class ConfigReversal {
 	}
 
 	/** Reads the changes, and prints them below the title and the step. */
-	ConfigDiff preview(@Nullable String version, String title) {
-		String query = (version != null) ? "?version=" + version : "";
+	ConfigDiff preview(@Nullable String version, boolean closeGaps, String title) {
+		StringJoiner query = new StringJoiner("&", "?", "").setEmptyValue("");
+		if (version != null) {
+			query.add("version=" + version);
+		}
+		if (closeGaps) {
+			query.add("closeGaps=true");
+		}
 		return print(this.api.get(this.path + query), title);
 	}
 

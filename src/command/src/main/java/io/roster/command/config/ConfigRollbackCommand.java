@@ -51,7 +51,7 @@ final class ConfigRollbackCommand extends Subcommand implements Callable<Integer
 		ConfigReversal rollback = new ConfigReversal(terminal(), createApi(), this.options, this.application,
 				"rollback");
 		ConfigDiff diff = this.before ? rollback.previewBefore(this.version)
-				: rollback.preview(this.version, "Rollback to ");
+				: rollback.preview(this.version, false, "Rollback to ");
 		if (diff.json().getBoolean("deletesMost") && !this.force) {
 			throw new Failure(Failure.REFUSED,
 					"nothing was changed, because the rollback would delete %s. If that is intended, add --force"

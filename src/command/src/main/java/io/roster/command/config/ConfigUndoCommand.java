@@ -1,6 +1,7 @@
 package io.roster.command.config;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -23,7 +24,8 @@ import picocli.CommandLine.Parameters;
 				+ "wrote. The command changes nothing if a value was written again since, or if the history "
 				+ "may be incomplete. An undo is a new step, so a second undo without VERSION undoes the first. "
 				+ "At a terminal and without VERSION, the command asks before it undoes an undo or a rollback. "
-				+ "To delete more than half of the values, it needs --force, or a yes at a terminal." })
+				+ "To delete more than half of the values, it needs --force, or a yes at a terminal. "
+				+ "If the undo would leave a gap in a list, it needs --close-gaps or --force." })
 final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 
 	@Parameters(index = "0", paramLabel = "APPLICATION", description = ConfigCommand.APPLICATION)
@@ -33,8 +35,13 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 			description = "The step, as 'roster config history APPLICATION' shows it. By default the latest.")
 	private @Nullable String version;
 
-	@Option(names = "--force", description = "Let the undo delete more than half of the application's values.")
+	@Option(names = "--force",
+			description = "Let the undo delete more than half of the application's values, or leave a gap in a list.")
 	private boolean force;
+
+	@Option(names = "--close-gaps",
+			description = "Move the later elements of a list up, where the undo would leave a gap.")
+	private boolean closeGaps;
 
 	@Mixin
 	private final WriteOptions options = new WriteOptions();
@@ -49,7 +56,7 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 			ConfigReversal.requireNumber(this.version);
 		}
 		ConfigReversal undo = new ConfigReversal(terminal(), createApi(), this.options, this.application, "undo");
-		ConfigDiff diff = undo.preview(this.version, "Undo of ");
+		ConfigDiff diff = undo.preview(this.version, this.closeGaps, "Undo of ");
 		JsonObject step = diff.json().getObject("step");
 		if (!diff.hasChanges()) {
 			terminal().printError("warning: this step has changed no value. For an earlier value, "
@@ -59,8 +66,27 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 		if (!this.options.dryRun) {
 			confirm(diff, step);
 		}
+		return undo.finish(diff, toRequest(diff.json()));
+	}
+
+	private Map<String, Object> toRequest(JsonObject preview) {
+		Map<String, Object> request = new HashMap<>();
 		// Names the step of the preview, because another step may be the latest by now.
-		return undo.finish(diff, Map.of("version", step.getString("version")));
+		request.put("version", preview.getObject("step").getString("version"));
+		if (preview.has("fingerprint")) {
+			request.put("fingerprint", preview.getString("fingerprint"));
+		}
+		if (this.closeGaps) {
+			request.put("closeGaps", true);
+		}
+		return request;
+	}
+
+	private static List<String> gapsOf(ConfigDiff diff) {
+		return ValueUsage.objects(diff.json(), "gaps").stream().map((gap) -> {
+			String profile = gap.has("profile") ? " in " + gap.getString("profile") : "";
+			return gap.getString("key") + profile;
+		}).toList();
 	}
 
 	private static List<String> findWarnings(ConfigDiff diff, JsonObject step) {
@@ -73,10 +99,17 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 		if (diff.json().getBoolean("deletesMost")) {
 			warnings.add("the undo deletes " + ConfigReversal.describeDeletions(diff));
 		}
+		for (String gap : gapsOf(diff)) {
+			warnings.add("the undo leaves a gap at %s, and applications refuse a list with a gap".formatted(gap));
+		}
 		return warnings;
 	}
 
 	private void confirm(ConfigDiff diff, JsonObject step) {
+		if (!gapsOf(diff).isEmpty() && !this.force) {
+			throw new Failure(Failure.REFUSED, "nothing was changed, because the undo would leave a gap in a list. "
+					+ "To move the later elements up, add --close-gaps. To leave the gap, add --force");
+		}
 		String number = step.getString("version");
 		if (diff.json().getBoolean("deletesMost") && !this.force) {
 			String refusal = "nothing was changed, because the undo would delete %s. If that is intended, add --force"

@@ -3,6 +3,8 @@ package io.roster.command.config;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collections;
 import java.util.Map;
 
@@ -13,6 +15,7 @@ import io.roster.command.terminal.Terminal;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -217,6 +220,38 @@ class ConfigStepsTests {
 		run.assertFailed(1, "somebody is writing");
 		assertThat(run.out()).startsWith("Rollback to before step 7 ");
 		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("before", "7", "force", false));
+	}
+
+	@Test
+	void anUndoLeavesAGapOnlyWithForceAndSendsItsPreviewAsACondition() throws Exception {
+		this.server.answer("GET /config/shop/history/undo",
+				PREVIEW.replace("'changes'", "'gaps':[{'profile':'dev','key':'s[1]'}],'changes'"));
+		this.server.run("config", "undo", "shop").assertFailed(1, "a gap at s[1] in dev", "--close-gaps");
+		assertThat(this.server.calls()).doesNotContain(UNDO);
+		assertThat(this.server.run("config", "undo", "shop", "--force").out()).contains("Written.");
+
+		this.server.answer("GET /config/shop/history/undo?closeGaps=true",
+				PREVIEW.replace("'changes'", "'fingerprint':'seen','changes'"));
+		this.server.answer(UNDO, 412, "{'detail':'changed since the preview'}");
+		this.server.run("config", "undo", "shop", "--close-gaps").assertFailed(1, "changed since the preview");
+		assertThat(this.server.lastRequest().json())
+			.isEqualTo(Map.of("version", "7", "fingerprint", "seen", "closeGaps", true));
+	}
+
+	@Test
+	void aChangeOfAnElementCarriesTheVersionOfItsList(@TempDir Path folder) throws Exception {
+		String changed = "{'detail':'The list has changed'}";
+		this.server.answer("GET /config/shop",
+				"{'properties':{'s[0]':{'value':'a','version':'7'}},'lists':{'s':'abc'}}");
+		this.server.answer("DELETE /config/shop/s%5B0%5D?listVersion=abc&reason=old", 412, changed);
+		this.server.run("config", "unset", "shop", "s[0]", "--why", "old").assertFailed(1, "The list has changed");
+
+		this.server.answer("POST /config/shop/file/diff",
+				"{'changes':[{'key':'s[0]','value':'b'}],'lists':[{'name':'s','version':'abc'}]}");
+		this.server.answer("POST /config/shop", 412, changed);
+		Path file = Files.writeString(folder.resolve("shop.yml"), "s: [b]");
+		this.server.run("config", "import", "shop", file.toString()).assertFailed(1, "The list has changed");
+		assertThat(this.server.lastRequest().json().getArray("lists").getObject(0)).containsEntry("version", "abc");
 	}
 
 	private Run atTerminal(String typed, String... arguments) {
