@@ -8,7 +8,7 @@ import {
   renderOutcome,
   renderStepDiff,
 } from 'console/config/reversal.js';
-import { answerWith, confirm, dialog, textsOf } from './support/editor.js';
+import { answerWith, confirm, dialog, textsOf, until } from './support/editor.js';
 import { draw, textOf } from './support/page.js';
 
 const CHANGES = [
@@ -77,7 +77,7 @@ test('each action sends its step, and only a rollback with the warning is forced
     await confirm(context, { reason: 'bad' });
   }
   assert.deepEqual(calls.map(({ request, body }) => [request, body]), [
-    ['POST config/shop/history/undo', { version: '7', reason: 'bad' }],
+    ['POST config/shop/history/undo', { version: '7', reason: 'bad', fingerprint: 'first' }],
     ['POST config/shop/history/rollback', { version: '7', reason: 'bad', fingerprint: 'first', force: false }],
     ['POST config/shop/history/rollback', { before: '7', reason: 'bad', fingerprint: 'first', force: true }],
   ]);
@@ -90,7 +90,21 @@ test('an outdated rollback shows the new preview, and needs a new confirmation',
   await confirm(context);
   assert.equal(calls.at(-1).request, 'GET config/shop/history/rollback?before=7');
   assert.deepEqual(textsOf(dialog(), 'li code'), ['e']);
-  assert.match(textOf(dialog()), /Nothing was rolled back\./);
+  assert.match(textOf(dialog()), /Nothing was done, because the state has changed/);
   await confirm(context);
   assert.equal(calls[2].body.fingerprint, 'second');
+});
+
+test('an undo asks about a gap, and the gap stays closed in a new preview', async (context) => {
+  askReversal('undo', '7', { ...PREVIEW, gaps: [{ profile: 'dev', key: 's[1]' }] }, ignore);
+  assert.match(textOf(dialog()), /This leaves a gap at s\[1] \(profile dev\)\./);
+  const closed = (fingerprint) => ({ ...PREVIEW, changes: [{ key: 's[2]', before: 'c' }], fingerprint });
+  const calls = answerWith(closed('second'), { status: 412 }, closed('third'), {});
+  dialog().querySelector('.gap button').click();
+  await until(() => !dialog().querySelector('.buttons button:last-child').disabled);
+  assert.deepEqual(textsOf(dialog(), 'li code'), ['s[2]']);
+  await confirm(context);
+  await confirm(context);
+  assert.equal(calls[2].request, 'GET config/shop/history/undo?version=7&closeGaps=true');
+  assert.deepEqual(calls[3].body, { version: '7', reason: 'as agreed', fingerprint: 'third', closeGaps: true });
 });

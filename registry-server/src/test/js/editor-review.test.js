@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
-import { askWrite, nameKeys, renderEmptyReview, reviewDraft } from 'console/config/editor-review.js';
+import { nameKeys } from 'console/config/changes.js';
+import { askWrite, renderEmptyReview, reviewDraft } from 'console/config/editor-review.js';
 import { answerWith, confirm, dialog, fileWith, textsOf } from './support/editor.js';
 import { draw, textOf } from './support/page.js';
 
@@ -97,7 +98,7 @@ test('the dialog warns only if more than half of the values are deleted', async 
 
 test('the step has the reviewed version of each property as its condition', async (context) => {
   const steps = [];
-  await openReview({ originals: { a: '1', b: '1' }, edited: { a: '', c: '2' } }, (step) => steps.push(step));
+  await openReview({ originals: { a: '1', b: '1' }, edited: { a: '', c: '2' } }, ({ version }) => steps.push(version));
   const calls = answerWith({ version: '8' });
   await confirm(context);
   assert.equal(calls[0].request, 'POST config/shop');
@@ -109,14 +110,14 @@ test('the step has the reviewed version of each property as its condition', asyn
     ],
     reason: 'as agreed',
   });
-  assert.deepEqual(steps, [{ version: '8', keys: ['a', 'b', 'c'] }]);
+  assert.deepEqual(steps, ['8']);
 });
 
 test('a change after the review needs a new confirmation', async (context) => {
   await openReview({ originals: { a: '1' }, edited: { a: '2' } });
   const calls = answerWith({ status: 412 }, fileWith({ a: '2' }), applicationWith({ a: 'bob' }, '8'), {});
   await confirm(context);
-  assert.match(textOf(dialog()), /by somebody else is overwritten.*Nothing was written/);
+  assert.match(textOf(dialog()), /by somebody else is overwritten.*Nothing was done/);
   assert.equal(calls.length, 3);
   await confirm(context);
   assert.deepEqual(calls[3].body.changes, [{ key: 'a', value: '2', version: '8' }]);
@@ -134,6 +135,47 @@ test('a closed gap stays closed in the new review', async (context) => {
     { key: 's[0]', value: 'b', version: '8' },
     { key: 's[1]', delete: true, version: '8' },
   ]);
+});
+
+test('an edited list that somebody has changed is a conflict as a whole', async () => {
+  const originals = { 'r[0].id': 'a', 'r[1].id': 'b', 'r[1].timeout': '5', 'r[2].id': 'c', 'r[2].timeout': '5' };
+  const stored = { 'r[0].id': 'b', 'r[0].timeout': '5', 'r[1].id': 'c', 'r[1].timeout': '5' };
+  await openReview({ originals, stored, edited: { ...originals, 'r[1].timeout': '9' } });
+  assert.match(textOf(dialog()), /Somebody changed the list r while you were editing/);
+  assert.deepEqual(textsOf(dialog(), '.conflict code'), ['r[0].id', 'r[0].timeout', 'r[1].id', 'r[2].id', 'r[2].timeout']);
+  assert.deepEqual(textsOf(dialog(), '.changed code'), ['r[1].timeout']);
+});
+
+test("a colleague's change of another list, or of a map with numbers, stays", async () => {
+  const originals = { 's[0]': 'a', 'errors[404]': 'x', 'errors[500]': 'y' };
+  const stored = { ...originals, 's[0]': 'bob', 'errors[500]': 'bob' };
+  const result = await review({ originals, stored, edited: { ...originals, 'errors[404]': 'z' } });
+  assert.deepEqual(effects(result), ['errors[404] changed']);
+});
+
+test('a mask does not keep the secret of an element that has moved to its index', async () => {
+  const originals = { 'u[0].name': 'a', 'u[0].password': '******' };
+  const stored = applicationWith({ ...originals, 'u[0].name': 'b' }, '8');
+  stored.properties['u[0].password'].masked = true;
+  answerWith(fileWith({ ...originals, 'u[0].role': 'admin' }), stored);
+  await assert.rejects(reviewDraft({ ...draftOf(originals), ...applicationWith(originals) }), /The list u has masks/);
+});
+
+test('a file with profiles has one review and one step, with the versions of its lists', async (context) => {
+  const ofProfile = [{ profile: 'dev', key: 't[0]', value: 'x', version: '0' }, { profile: 'dev', key: 't[1]', before: 'y', version: '5' }];
+  const lists = [{ profile: 'dev', name: 't', version: 'theirs' }];
+  const file = { changes: [{ key: 's[0]', value: 'b' }, ...ofProfile], unchanged: [], lists };
+  const calls = answerWith(file, { ...applicationWith({ 's[0]': 'a' }), lists: { s: 'own' } }, {});
+  const draft = draftOf({ 's[0]': 'a' });
+  askWrite(draft, await reviewDraft(draft), () => {});
+  assert.deepEqual(textsOf(dialog(), 'li > :first-child'), ['t[1] profile dev', 's[0]', 't[0] profile dev']);
+  await confirm(context);
+  assert.deepEqual(calls[2].body.changes, [
+    { key: 's[0]', value: 'b', version: '7' },
+    ofProfile[0],
+    { profile: 'dev', key: 't[1]', delete: true, version: '5' },
+  ]);
+  assert.deepEqual(calls[2].body.lists, [{ name: 's', version: 'own' }, ...lists]);
 });
 
 test('a sentence names at most ten keys', () => {

@@ -11,8 +11,6 @@ const NESTED_YAML = { status: 400, cause: 'NESTED_YAML', line: 2 };
 
 const PROFILE_TEXT = '# on-profile\na: 1\n---\nspring.config.activate.on-profile: dev\na: 2';
 
-const PROFILE_FILE = { changes: [{ profile: 'dev', key: 'a', value: '2' }], unchanged: [] };
-
 test('the text escapes what the parser or a text area would change', () => {
   const cases = [
     ['a', 'x=y: #z 价', 'a=x=y: #z 价'],
@@ -77,15 +75,19 @@ test('another error keeps the words and the line of the server', async () => {
   await assert.rejects(parseText('shop', 'text'), { message: 'No good.', line: 4 });
 });
 
-test('a document for a profile is refused with its line and its profile', async () => {
-  answerWith(PROFILE_FILE);
-  await assert.rejects(parseText('shop', PROFILE_TEXT), { line: 4, profiles: ['dev'] });
+test('a new secret of a profile gets its own real value', async () => {
+  const file = (own, dev, masked) => ({
+    changes: [{ key: 'password', value: own, masked }, { profile: 'dev', key: 'password', value: dev, masked }],
+    unchanged: [],
+  });
+  answerWith(file('******', '******', true), file('one', 'two'));
+  const { values, profiles, masks } = await parseText('shop', PROFILE_TEXT);
+  assert.deepEqual([values.get('password'), profiles.changes[0].value, masks.get('two')], ['one', 'two', '******']);
 });
 
-test('the text of a profile is compared with the application to name its profiles', async () => {
-  const calls = answerWith({ status: 400, field: 'profile' }, PROFILE_FILE);
-  await assert.rejects(parseText('shop,prod', PROFILE_TEXT), { line: 4, profiles: ['dev'] });
-  assert.equal(calls[1].request, 'POST config/shop/file/diff?checkProperties=true');
+test('the text of a profile has no documents for profiles', async () => {
+  answerWith({ status: 400, field: 'profile' });
+  await assert.rejects(parseText('shop,prod', PROFILE_TEXT), { line: 4, belongsTo: 'shop' });
 });
 
 test('comments differ from values, names and separators that look like them', async () => {

@@ -42,14 +42,19 @@ export async function confirm(context, fields = { reason: 'as agreed' }) {
   for (const [name, value] of Object.entries(fields)) {
     form.elements[name].value = value;
   }
-  // The dialog's timeout would keep the process alive.
+  // The dialog's timeouts would keep the process alive.
   const start = globalThis.setTimeout;
   const timers = context.mock.method(globalThis, 'setTimeout', (...values) => start(...values).unref());
   form.dispatchEvent(new globalThis.window.Event('submit'));
+  await until(() => !dialog()?.querySelector('.buttons .quiet').disabled);
   timers.mock.restore();
+}
+
+/** Waits until a condition holds. */
+export async function until(condition) {
   const deadline = Date.now() + 10_000;
-  while (dialog()?.querySelector('.buttons .quiet').disabled) {
-    assert.ok(Date.now() < deadline, 'The action of the dialog did not end.');
+  while (!condition()) {
+    assert.ok(Date.now() < deadline, `This did not come true: ${condition}`);
     await new Promise(setImmediate);
   }
 }

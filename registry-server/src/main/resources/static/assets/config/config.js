@@ -3,7 +3,7 @@
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
 import { fieldValue } from '../focus.js';
-import { callApi, apiPath, secrets } from '../api.js';
+import { apiPath, secrets } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, navigateTo, replaceRoute } from '../router.js';
 import { hasRole } from '../session.js';
@@ -16,7 +16,9 @@ import {
 } from './application-card.js';
 import { breakable, marked } from './breakable.js';
 import { askAdd } from './changes.js';
+import { askNewApplication } from './editor.js';
 import { loadSteps, renderHistory } from './history.js';
+import { readInTime } from './read.js';
 import { renderAnonymousNote } from '../shared/author.js';
 import './messages.js';
 
@@ -38,6 +40,8 @@ let answeredSearch = '';
 /** Whether the loaded values have their secrets instead of masks. */
 let hasSecrets = false;
 let error = null;
+/** Polling waits for the pending answer, or a slow server would never be heard. */
+let isLoading = false;
 let pollTimer = null;
 let reloadTimer = null;
 let latestRequestId = 0;
@@ -52,9 +56,10 @@ async function load() {
   const search = searchText.trim();
   const withSecrets = secrets.areShown();
   const keyChanged = versions?.key !== key;
+  isLoading = true;
   try {
     const answers = await Promise.all([
-      callApi('GET', configPath(application, search)),
+      readInTime(configPath(application, search)),
       loadVersions(application, key),
       showsSteps(state.route) ? loadSteps(application) : null,
     ]);
@@ -76,6 +81,7 @@ async function load() {
     }
     error = failure;
   }
+  isLoading = false;
   redraw();
   // Scroll to the history, which is below all the properties.
   if (key && keyChanged) {
@@ -103,7 +109,7 @@ function loadAfter(delay) {
 
 /** Loads the history of a property. Returns null if no property is selected. */
 function loadVersions(application, key) {
-  return key ? callApi('GET', apiPath`config/${application}/${key}/versions`) : null;
+  return key ? readInTime(apiPath`config/${application}/${key}/versions`) : null;
 }
 
 export function enter({ parts: [application], query }) {
@@ -111,6 +117,7 @@ export function enter({ parts: [application], query }) {
     enteredApplication = application;
     scrollTo(0, 0);
   }
+  error = null;
   searchText = application ? '' : (query.q ?? '');
   if (searchText && applications) {
     loadAfter(SEARCH_DELAY_MS);
@@ -118,7 +125,7 @@ export function enter({ parts: [application], query }) {
     load();
   }
   pollTimer ??= setInterval(() => {
-    if (!document.hidden) {
+    if (!document.hidden && !isLoading) {
       load();
     }
   }, POLL_INTERVAL_MS);
@@ -146,13 +153,21 @@ function onSearchInput({ target }) {
   go('config', [], searchText ? { q: searchText } : {});
 }
 
+const isLoaded = (application) => selectedConfig !== null && selectedConfig.application === application;
+
+function renderReading() {
+  return error ? nothing : html`<p class="empty reading">${t('config.reading')}</p>`;
+}
+
 /** Renders the search field. Without a selected application, the list or the results follow. */
 function renderApplications(selected) {
   const count = groupProfiles(applications.applications).length;
   const allLink = html`<a href=${link('config')}>${t('config.showall', { count })}</a>`;
-  const addButton = html`<button class="quiet small" @click=${() => askAdd(selected, load)}>
-    ${t('config.add')}
-  </button>`;
+  const onAdd = () => askAdd(isLoaded(selected) ? selectedConfig : null, load);
+  const addButtons = html`<button class="quiet small" @click=${askNewApplication}>
+      ${t('editor.new')}
+    </button>
+    <button class="quiet small" @click=${onAdd}>${t('config.add')}</button>`;
   return html`<section class="card">
     <div class="applications-bar">
       <h2>${t('config.applications')}</h2>
@@ -168,7 +183,7 @@ function renderApplications(selected) {
         .value=${fieldValue(searchText)}
         @input=${onSearchInput}
       />
-      ${hasRole('operator') ? addButton : nothing}
+      ${hasRole('operator') ? addButtons : nothing}
     </div>
     ${selected ? nothing : renderListOrResults()}
   </section>`;
@@ -176,6 +191,10 @@ function renderApplications(selected) {
 
 function renderListOrResults() {
   const all = groupProfiles(applications.applications);
+  const isOutdated = answeredSearch !== searchText.trim();
+  if (error && (all.length === 0 || isOutdated)) {
+    return nothing;
+  }
   if (all.length === 0) {
     return html`<p class="empty">${t('config.none')}</p>`;
   }
@@ -272,11 +291,13 @@ function renderSelected(route) {
 
 function renderCards(route) {
   const [application, key] = route.parts;
-  const hasHistory = versions && versions.key === key && versions.application === application;
-  const hasProperties = selectedConfig && selectedConfig.application === application;
+  const hasProperties = isLoaded(application);
+  const hasHistory = hasProperties && versions && versions.key === key;
+  const isComplete = key ? hasHistory : hasProperties || !application;
   return html`<div class="config-view">
     ${renderApplications(application)} ${hasProperties ? renderSelected(route) : nothing}
-    ${hasHistory ? renderHistory(versions, route.query, load) : nothing}
+    ${hasHistory ? renderHistory(selectedConfig, versions, route.query, load) : nothing}
+    ${isComplete ? nothing : renderReading()}
   </div>`;
 }
 
@@ -287,5 +308,5 @@ export function view(route) {
     <p class="soft">${t('config.about')}</p>
     ${renderAnonymousNote()}
     ${isStale ? html`<p class="note warn" role="status">${t('config.stale')}</p>` : nothing}
-    ${error ? renderError(error) : nothing} ${isReady ? renderCards(route) : nothing}`;
+    ${error ? renderError(error) : nothing} ${isReady ? renderCards(route) : renderReading()}`;
 }

@@ -13,15 +13,22 @@ addMessages({
     'editor.same': 'The text changes no value.',
     'editor.mixed': 'Line {line} is YAML, but the text begins as properties. Write name=value, ' +
       'or replace the whole text with YAML.',
-    'editor.profile': 'Line {line}: the text has a document for a profile. Remove this document, ' +
-      'and paste its values into the text of the profile, without the condition.',
-    'editor.profile.open': 'Edit the text of the profile {profile}',
+    'editor.profile': 'Line {line}: this is the text of one profile. A file with documents for ' +
+      'profiles belongs into the text of {application}.',
+    'editor.profile.open': 'Edit the text of {application}',
+    'editor.profile.use': 'See who uses the profile {profile}',
+    'editor.profiles': 'A profile keeps the stored properties that the text does not name. A list ' +
+      'replaces the whole stored list.',
+    'editor.lists': 'Somebody changed the {count|list|lists} {lists} while you were editing, so ' +
+      'elements may have moved. Your text replaces all elements.',
+    'editor.replaced': '{count} of its changes {count|has|have} been undone or replaced since.',
+    'editor.new': 'New application',
+    'editor.new.text': 'Enter its spring.application.name. Then paste its application.yml, with ' +
+      'all profiles.',
     'editor.twice': 'Lines {first} and {line} both set {key}. Remove one of them.',
     'editor.masked.list': 'The list {list} has masks, which do not move with their elements. ' +
       'Cancel, choose Show secrets, and edit the text again.',
     'editor.comments': 'Comments and the order of the lines are not stored.',
-    'editor.gap.close': 'Close the {count|gap|gaps}',
-    'editor.gap.closed': 'The elements are renumbered. Check the new difference below.',
     'editor.reopen': 'Your text changes nothing else. To replace these values, cancel, and edit ' +
       'the text again.',
     'editor.discard.title': 'Discard your changes?',
@@ -36,8 +43,6 @@ addMessages({
     'editor.meanwhile': 'Written by {by} at {at}, while you were editing.',
     'editor.kept': 'Somebody changed these properties while you were editing, and these changes ' +
       'stay: {keys}',
-    'editor.outdated': 'Nothing was written, because somebody has just changed one of these ' +
-      'values. Check the new difference above.',
     'editor.written': 'Step {version} is written, with {count} {count|change|changes}.',
     'editor.close': 'Close',
   },
@@ -51,14 +56,17 @@ addMessages({
     'editor.same': '文本没有改变任何值。',
     'editor.mixed': '第 {line} 行是 YAML，但文本以 properties 格式开头。' +
       '请写成 name=value，或用 YAML 替换全部文本。',
-    'editor.profile': '第 {line} 行：文本包含某个环境的文档。' +
-      '请移除该文档，去掉激活条件后将其中的值粘贴到该环境的文本中。',
-    'editor.profile.open': '编辑环境 {profile} 的文本',
+    'editor.profile': '第 {line} 行：这是单个环境的文本。含有环境文档的文件应粘贴到 {application} 的文本中。',
+    'editor.profile.open': '编辑 {application} 的文本',
+    'editor.profile.use': '查看环境 {profile} 的生效情况',
+    'editor.profiles': '各环境中文本未提及的配置项将保持不变。列表会整体替换已存储的列表。',
+    'editor.lists': '在您编辑期间，有人修改了列表 {lists}，其元素可能已移动。您的文本将替换全部元素。',
+    'editor.replaced': '其中 {count} 处改动此后已被撤销或替换。',
+    'editor.new': '新建应用',
+    'editor.new.text': '请输入应用的 spring.application.name，然后粘贴其 application.yml，可包含所有环境。',
     'editor.twice': '第 {first} 行和第 {line} 行都设置了 {key}。请移除其中一行。',
     'editor.masked.list': '列表 {list} 含有掩码，掩码不会随元素移动。请取消，选择“显示机密”，然后重新编辑文本。',
     'editor.comments': '注释和各行的顺序不会被保存。',
-    'editor.gap.close': '消除空缺',
-    'editor.gap.closed': '列表元素已重新编号。请检查下方新的差异。',
     'editor.reopen': '您的文本没有其他改动。如需替换这些值，请取消后重新编辑文本。',
     'editor.discard.title': '放弃您的修改？',
     'editor.discard': '放弃',
@@ -70,7 +78,6 @@ addMessages({
     'editor.effect.added': '新增 {count} 个配置项',
     'editor.meanwhile': '在您编辑期间，{by} 于 {at} 写入了该值。',
     'editor.kept': '在您编辑期间，有人修改了以下配置项，这些修改将会保留：{keys}',
-    'editor.outdated': '有人刚刚修改了其中的值，因此未写入任何内容。请检查上方新的差异。',
     'editor.written': '变更 {version} 已写入，共 {count} 处改动。',
     'editor.close': '关闭',
   },

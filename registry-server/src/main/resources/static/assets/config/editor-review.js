@@ -4,21 +4,22 @@ import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
 import { WITH_MASKS, WITH_SECRETS, callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField } from '../dialog.js';
-import { redraw } from '../store.js';
-import { renderDiffLines } from '../shared/diff.js';
-import { byKey, renderChangeGroups, renderStepKey, writerName } from './changes.js';
+import {
+  byKey,
+  nameKeys,
+  renderChangeGroups,
+  renderChangeLines,
+  renderGapNote,
+  renderStepKey,
+  writerName,
+} from './changes.js';
 import { fitsIntoText, parseText } from './editor-text.js';
-import { closeGaps, findGaps, missingElements } from './lists.js';
+import { NO_VERSION, closeGaps, findGaps, listOf, missingElements, versionOfList } from './lists.js';
 
 const TIMEOUT_MS = 20_000;
 
-/** The version of a property that does not exist, as a condition of a step. */
-const NO_VERSION = '0';
-
 /** What can do the most harm comes first, so that a long list does not hide it. */
 const EFFECTS = ['conflict', 'deleted', 'changed', 'added'];
-
-const MAX_NAMED_KEYS = 10;
 
 function effectOf(before, value, isChangedMeanwhile) {
   if (isChangedMeanwhile) {
@@ -30,14 +31,50 @@ function effectOf(before, value, isChangedMeanwhile) {
   return before === undefined ? 'added' : 'changed';
 }
 
-/** Returns the stored values with the user's edits. Only what the user has edited replaces them. */
-function applyEdits(stored, originals, values) {
+/** Returns whether somebody has written a property since the editor was opened. */
+function hasChanged({ opened, originals, properties }, stored, key) {
+  const current = stored.get(key);
+  const hasNewSecret = current?.masked && current.version !== properties[key]?.version;
+  return hasNewSecret || current?.value !== opened.get(key) || current?.value !== originals.get(key);
+}
+
+/** Returns the lists that both the user and somebody else have changed. */
+function findContestedLists(draft, stored, values) {
+  const { opened, originals } = draft;
+  const keys = [...opened.keys(), ...originals.keys(), ...values.keys(), ...stored.keys()];
+  const isContested = ([list, members]) =>
+    list !== undefined &&
+    members.some((key) => key.startsWith(list + '[0]')) &&
+    members.some((key) => values.get(key) !== originals.get(key)) &&
+    members.some((key) => hasChanged(draft, stored, key));
+  return [...Map.groupBy(keys.filter(fitsIntoText), listOf)].filter(isContested).map(([list]) => list);
+}
+
+/** Rejects a mask in one of the lists that stands for another secret by now. */
+function requireMasksInPlace(draft, stored, values, lists) {
+  for (const [key, { value, masked }] of stored) {
+    const list = listOf(key);
+    if (masked && lists.includes(list) && values.get(key) === value && hasChanged(draft, stored, key)) {
+      throw new Error(t('editor.masked.list', { list }));
+    }
+  }
+}
+
+/**
+ * Returns the stored values with the user's edits. Only what the user has edited replaces them. The
+ * elements of a contested list may have moved, so the user's list replaces it as a whole.
+ */
+function applyEdits(stored, originals, values, contestedLists) {
   const result = new Map([...stored].map(([key, { value }]) => [key, value]));
-  for (const key of new Set([...originals.keys(), ...values.keys()])) {
-    if (!values.has(key)) {
-      result.delete(key);
-    } else if (values.get(key) !== originals.get(key) && fitsIntoText(key)) {
+  const keys = new Set([...originals.keys(), ...values.keys(), ...stored.keys()]);
+  for (const key of [...keys].filter(fitsIntoText)) {
+    if (values.get(key) === originals.get(key) && !contestedLists.includes(listOf(key))) {
+      continue;
+    }
+    if (values.has(key)) {
       result.set(key, values.get(key));
+    } else {
+      result.delete(key);
     }
   }
   return result;
@@ -47,7 +84,8 @@ function applyEdits(stored, originals, values) {
  * Returns the changes that turn the stored values into the result. What others have written since
  * the editor was opened either stays, or is marked as a conflict.
  */
-function compare({ opened, originals, properties }, stored, result, masks) {
+function compare(draft, stored, result, masks) {
+  const { opened, originals } = draft;
   const changes = [];
   const keptKeys = [];
   const keys = new Set([...opened.keys(), ...originals.keys(), ...result.keys(), ...stored.keys()]);
@@ -55,9 +93,7 @@ function compare({ opened, originals, properties }, stored, result, masks) {
     const value = result.get(key);
     const current = stored.get(key);
     const before = current?.value;
-    const hasNewSecret = current?.masked && current.version !== properties[key]?.version;
-    const isChangedMeanwhile =
-      hasNewSecret || before !== opened.get(key) || before !== originals.get(key);
+    const isChangedMeanwhile = hasChanged(draft, stored, key);
     if (value !== before) {
       const effect = effectOf(before, value, isChangedMeanwhile);
       changes.push({ key, before, value, mask: masks.get(value), current, effect });
@@ -70,6 +106,20 @@ function compare({ opened, originals, properties }, stored, result, masks) {
   return { changes: changes.sort(byKey), keptKeys, isOutdated, deleted, stored: stored.size };
 }
 
+/** Adds the changes of profiles, and the versions of the lists that the changes touch. */
+function completeStep(comparison, config, profiles, masks) {
+  const names = new Set(comparison.changes.map(({ key }) => listOf(key)));
+  names.delete(undefined);
+  const lists = [...names].map((name) => ({ name, version: versionOfList(config, name) }));
+  const ofProfiles = profiles.changes.map(({ profile, key, before, value, version }) => {
+    const effect = effectOf(before, value, false);
+    return { profile, key, before, value, mask: masks.get(value), current: { version }, effect };
+  });
+  const byProfile = (a, b) => a.profile.localeCompare(b.profile) || byKey(a, b);
+  const changes = [...comparison.changes, ...ofProfiles.sort(byProfile)];
+  return { ...comparison, changes, lists: [...(config.lists ? lists : []), ...profiles.lists] };
+}
+
 /**
  * Returns the changes of a draft, with the notes about them. If the changes leave gaps in lists,
  * the review has missingKeys, and withoutGaps is the review of the renumbered lists.
@@ -77,20 +127,25 @@ function compare({ opened, originals, properties }, stored, result, masks) {
 export async function reviewDraft(draft) {
   const { application, originals, originalText, text, showsSecrets } = draft;
   const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const untouched = { values: originals, masks: new Map(), warnings: [], hasComments: false };
-  const { values, masks, ...notes } =
+  const untouched = { values: originals, masks: new Map(), profiles: { changes: [], lists: [] } };
+  const { values, masks, profiles, warnings = [], hasComments } =
     text === originalText ? untouched : await parseText(application, text, signal, showsSecrets);
   const headers = showsSecrets ? WITH_SECRETS : WITH_MASKS;
-  const { properties } = await callApi('GET', apiPath`config/${application}`, { signal, headers });
-  const stored = new Map(Object.entries(properties));
-  const result = applyEdits(stored, originals, values);
-  const review = { ...notes, ...compare(draft, stored, result, masks) };
+  const config = await callApi('GET', apiPath`config/${application}`, { signal, headers });
+  const stored = new Map(Object.entries(config.properties));
+  const contestedLists = findContestedLists(draft, stored, values);
+  requireMasksInPlace(draft, stored, values, contestedLists);
+  const reviewOf = (wanted) => {
+    const step = completeStep(compare(draft, stored, wanted, masks), config, profiles, masks);
+    return { ...step, warnings, hasComments, contestedLists };
+  };
+  const result = applyEdits(stored, originals, values, contestedLists);
+  const review = reviewOf(result);
   const gaps = findGaps(stored.keys(), result.keys());
   if (gaps.size === 0) {
     return review;
   }
-  const renumbered = compare(draft, stored, closeGaps(result, gaps), masks);
-  const withoutGaps = { ...notes, ...renumbered, isRenumbered: true };
+  const withoutGaps = { ...reviewOf(closeGaps(result, gaps)), isRenumbered: true };
   return { ...review, missingKeys: missingElements(gaps), withoutGaps };
 }
 
@@ -108,7 +163,7 @@ function renderChange(change) {
   const conflict = effect === 'conflict' ? html`<p>${describeConflict(current)}</p>` : nothing;
   return html`<li>
     <div>${renderStepKey(change)}${conflict}</div>
-    <div class="diff code">${renderDiffLines(before, mask ?? value, mask !== undefined)}</div>
+    <div class="diff code">${renderChangeLines(before, mask ?? value, mask !== undefined)}</div>
   </li>`;
 }
 
@@ -125,13 +180,6 @@ function renderChanges(changes) {
   return renderChangeGroups(groups);
 }
 
-/** Returns the first keys as a list for a sentence. */
-export function nameKeys(keys) {
-  const names = keys.slice(0, MAX_NAMED_KEYS).join(t('config.refusal.comma'));
-  const more = keys.length - MAX_NAMED_KEYS;
-  return more > 0 ? t('config.refusal.more', { names, more }) : names;
-}
-
 function renderKeptNote({ keptKeys }) {
   if (keptKeys.length === 0) {
     return nothing;
@@ -143,19 +191,17 @@ function renderCommentsNote({ hasComments }) {
   return hasComments ? html`<p class="note">${t('editor.comments')}</p>` : nothing;
 }
 
-function renderGapNote({ missingKeys, isRenumbered }, onCloseGaps) {
-  if (isRenumbered) {
-    return html`<p class="note" role="status">${t('editor.gap.closed')}</p>`;
-  }
-  if (!missingKeys) {
+function renderListsNote({ contestedLists }) {
+  if (contestedLists.length === 0) {
     return nothing;
   }
-  return html`<div class="note warn gap" role="alert">
-    <span>${t('config.gap', { keys: nameKeys(missingKeys) })}</span>
-    <button type="button" class="quiet small" @click=${onCloseGaps}>
-      ${t('editor.gap.close', { count: missingKeys.length })}
-    </button>
-  </div>`;
+  const values = { lists: nameKeys(contestedLists), count: contestedLists.length };
+  return html`<p class="note warn">${t('editor.lists', values)}</p>`;
+}
+
+function renderProfilesNote({ changes }) {
+  const hasProfiles = changes.some(({ profile }) => profile);
+  return hasProfiles ? html`<p class="note">${t('editor.profiles')}</p>` : nothing;
 }
 
 function renderNotes(application, review) {
@@ -163,7 +209,8 @@ function renderNotes(application, review) {
   const most = html`<p class="note bad">
     <strong>${t('config.undo.most', { deleted, stored, application })}</strong>
   </p>`;
-  return html`${deletesMost(review) ? most : nothing} ${renderKeptNote(review)}
+  return html`${deletesMost(review) ? most : nothing} ${renderListsNote(review)}
+  ${renderKeptNote(review)} ${renderProfilesNote(review)}
   ${warnings.map((warning) => html`<p class="note warn" lang="en">${warning}</p>`)}
   ${renderCommentsNote(review)}`;
 }
@@ -179,23 +226,21 @@ export function renderEmptyReview(review) {
   </div>`;
 }
 
-function toStepChange({ key, value, current }) {
-  const version = current?.version ?? NO_VERSION;
-  return value === undefined ? { key, delete: true, version } : { key, value, version };
+function toStepChange({ profile, key, value, current }) {
+  const change = { profile, key, version: current?.version ?? NO_VERSION };
+  return value === undefined ? { ...change, delete: true } : { ...change, value };
 }
 
 /**
- * Shows a review, and writes its changes as one step. If one of the values has changed since the
- * review, writes nothing and shows a new review. Calls onWritten with the version and the keys.
+ * Shows a review, and writes its changes as one step. If one of the values or its list has changed
+ * since the review, writes nothing and shows a new review. Calls onWritten with the version and the
+ * changes: {profile, key, isDeletion}.
  */
 export function askWrite(draft, firstReview, onWritten) {
   const { application } = draft;
   let review = firstReview;
-  const onCloseGaps = ({ target }) => {
-    // The button disappears, and would take the focus with it.
-    target.form.elements.reason.focus();
+  const onCloseGaps = () => {
     review = review.withoutGaps ?? review;
-    redraw();
   };
   openDialog({
     title: t('editor.write.title', { application }),
@@ -207,18 +252,15 @@ export function askWrite(draft, firstReview, onWritten) {
       html`${renderGapNote(review, onCloseGaps)}${renderNotes(application, review)}
       ${renderChanges(review.changes)} ${renderReasonField(true)}`,
     action: async ({ reason }) => {
-      const body = { changes: review.changes.map(toStepChange), reason };
-      try {
-        const { version } = await callApi('POST', apiPath`config/${application}`, { body });
-        onWritten({ version, keys: body.changes.map(({ key }) => key) });
-      } catch (error) {
-        if (error.status !== 412) {
-          throw error;
-        }
-        const latest = await reviewDraft(draft);
-        review = review.isRenumbered ? (latest.withoutGaps ?? latest) : latest;
-        throw new Error(t('editor.outdated'), { cause: error });
-      }
+      const { changes, lists } = review;
+      const body = { changes: changes.map(toStepChange), reason, ...(lists.length > 0 && { lists }) };
+      const { version } = await callApi('POST', apiPath`config/${application}`, { body });
+      const toWritten = ({ profile, key, value }) => ({ profile, key, isDeletion: value === undefined });
+      onWritten({ version, changes: changes.map(toWritten) });
+    },
+    reload: async () => {
+      const latest = await reviewDraft(draft);
+      review = review.isRenumbered ? (latest.withoutGaps ?? latest) : latest;
     },
   });
 }

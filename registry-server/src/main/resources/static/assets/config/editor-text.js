@@ -55,19 +55,15 @@ async function compareText(application, text, options) {
   const body = { text };
   try {
     const answer = await callApi('POST', path, { body, ...options });
-    const { changes, unchanged, warnings = [], format } = answer;
+    const { changes, unchanged, lists = [], warnings = [], format } = answer;
     const lines = [...changes, ...unchanged].filter(({ value }) => value !== undefined);
-    const maskedChanges = changes.filter(({ value, masked }) => masked && value !== undefined);
-    return { lines, maskedChanges, warnings, format };
+    return { lines, changes, lists, warnings, format };
   } catch (error) {
     const { field, cause, line, firstLine, key } = error.problem ?? {};
     if (field === 'profile' && application.includes(',')) {
-      // Only the comparison with the whole application names the profiles of the text.
-      const whole = await compareText(application.split(',')[0], text, options);
-      if (whole.lines.some(({ profile }) => profile)) {
-        return whole;
-      }
-      throw errorInLine('editor.profile', lineOfProfile(text));
+      const [whole] = application.split(',');
+      const refusal = errorInLine('editor.profile', lineOfProfile(text), { application: whole });
+      throw Object.assign(refusal, { belongsTo: whole });
     }
     if (cause === 'MASKED_LIST') {
       throw new Error(t('editor.masked.list', { list: key }), { cause: error });
@@ -79,43 +75,42 @@ async function compareText(application, text, options) {
   }
 }
 
-function hasYamlComments(text, values) {
-  const allValues = [...values.values()].join('\n');
+function hasYamlComments(text, lines) {
+  const allValues = lines.map(({ value }) => value).join('\n');
   return (text.match(YAML_COMMENT) ?? []).some((comment) => !allValues.includes(comment.trim()));
 }
 
 /** Gives the changed lines their real values, and returns the mask for each of these values. */
-async function unmask(changes, values, application, text, signal) {
+async function unmask(changes, application, text, signal) {
+  const secrets = changes.filter(({ value, masked }) => masked && value !== undefined);
   const masks = new Map();
-  if (changes.length > 0) {
+  if (secrets.length > 0) {
     const { lines } = await compareText(application, text, { signal, headers: WITH_SECRETS });
-    for (const { key, value: mask } of changes) {
-      const { value } = lines.find((line) => line.key === key);
-      values.set(key, value);
-      masks.set(value, mask);
+    for (const change of secrets) {
+      const { value } = lines.find(({ profile, key }) => profile === change.profile && key === change.key);
+      masks.set(value, change.value);
+      change.value = value;
     }
   }
   return masks;
 }
 
 /**
- * Returns {values, masks, warnings, hasComments} for a properties or YAML text. The values are a
- * map. Unless showsSecrets is set, a stored secret is masked in it, and masks has the text to
- * display for each new one.
- * The warnings are the server's. Rejects documents for profiles, with their names in the error's
- * property profiles. An error has the property line, if the line is known.
+ * Returns {values, masks, profiles, warnings, hasComments} for a properties or YAML text. The values
+ * are a map of those without a profile. Unless showsSecrets is set, a stored secret is masked in it,
+ * and masks has the text to display for each new one. The documents for profiles are in
+ * profiles: {changes, lists}, as the server has compared them. The warnings are the server's.
+ * An error has the property line, if the line is known. The text of a profile cannot have documents
+ * for profiles, and the error then names the application in belongsTo.
  */
 export async function parseText(application, text, signal, showsSecrets = false) {
   const options = { signal, headers: showsSecrets ? WITH_SECRETS : WITH_MASKS };
-  const { lines, maskedChanges, warnings, format } = await compareText(application, text, options);
-  const profiles = new Set(lines.map(({ profile }) => profile).filter(Boolean));
-  if (profiles.size > 0) {
-    const error = errorInLine('editor.profile', lineOfProfile(text));
-    throw Object.assign(error, { profiles: [...profiles] });
-  }
-  const values = new Map(lines.map(({ key, value }) => [key, value]));
-  const masks = await unmask(maskedChanges, values, application, text, signal);
+  const { lines, changes, lists, warnings, format } = await compareText(application, text, options);
+  const masks = await unmask(changes, application, text, signal);
+  const hasProfile = ({ profile }) => profile !== undefined;
+  const values = new Map(lines.filter((line) => !hasProfile(line)).map(({ key, value }) => [key, value]));
+  const profiles = { changes: changes.filter(hasProfile), lists: lists.filter(hasProfile) };
   const hasComments =
-    format === 'PROPERTIES' ? PROPERTIES_COMMENT.test(text) : hasYamlComments(text, values);
-  return { values, masks, warnings, hasComments };
+    format === 'PROPERTIES' ? PROPERTIES_COMMENT.test(text) : hasYamlComments(text, lines);
+  return { values, masks, profiles, warnings, hasComments };
 }

@@ -2,21 +2,23 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
-import { secrets } from '../api.js';
+import { apiPath, secrets } from '../api.js';
 import { openDialog, renderError } from '../dialog.js';
 import { redraw } from '../store.js';
+import { navigateTo } from '../router.js';
 import { hasRole } from '../session.js';
 import { hasMasks } from '../shared/secrets.js';
-import { byKey } from './changes.js';
-import { askWrite, nameKeys, renderEmptyReview, reviewDraft } from './editor-review.js';
+import { byKey, nameKeys, renderApplicationField } from './changes.js';
+import { askWrite, renderEmptyReview, reviewDraft } from './editor-review.js';
 import { fitsIntoText, toText } from './editor-text.js';
+import { readInTime } from './read.js';
 import { STATES, renderInstancesByState, renderUsageBadge, worstState } from './usage.js';
 import './editor-messages.js';
 
 /** The open editors by application. They outlast a visit to another view. */
 const drafts = new Map();
 
-/** The step that the editor has written last: {application, version, keys}, or null. */
+/** The step that the editor has written last: {application, version, changes}, or null. */
 let written = null;
 
 const isEdited = ({ text, originalText }) => text !== originalText;
@@ -114,6 +116,23 @@ function openEditor({ application }) {
   });
 }
 
+/** Asks for the name of an application, and opens its text. */
+export function askNewApplication() {
+  openDialog({
+    title: t('editor.new'),
+    text: t('editor.new.text'),
+    confirm: t('editor.open'),
+    content: renderApplicationField(),
+    action: async (fields) => {
+      const application = fields.application.trim();
+      // The server checks the name.
+      await readInTime(apiPath`config/${application}`);
+      addDraft(application);
+      navigateTo('config', [application]);
+    },
+  });
+}
+
 function closeEditor({ application }) {
   drafts.delete(application);
   redrawThen('editor-open', (button) => button.focus());
@@ -164,17 +183,16 @@ async function onReview(draft, onChanged) {
   redraw();
 }
 
-function renderProfileLinks({ application, error }, linkTo) {
-  const nameOf = (profile) => application.split(',')[0] + ',' + profile;
-  const others = (error?.profiles ?? []).filter((profile) => nameOf(profile) !== application);
-  if (others.length === 0) {
+function renderApplicationLink({ error }, linkTo) {
+  const application = error?.belongsTo;
+  if (!application) {
     return nothing;
   }
-  const renderLink = (profile) =>
-    html`<a href=${linkTo(nameOf(profile), false)} @click=${() => addDraft(nameOf(profile))}
-      >${t('editor.profile.open', { profile })}</a
-    >`;
-  return html`<p class="profile-links">${others.map(renderLink)}</p>`;
+  return html`<p class="profile-links">
+    <a href=${linkTo(application, false)} @click=${() => addDraft(application)}
+      >${t('editor.profile.open', { application })}</a
+    >
+  </p>`;
 }
 
 function renderDraft(draft, onChanged, linkTo) {
@@ -198,7 +216,7 @@ function renderDraft(draft, onChanged, linkTo) {
       .value=${text}
       @input=${onInput}
     ></textarea>
-    ${error ? renderError(error) : nothing} ${renderProfileLinks(draft, linkTo)}
+    ${error ? renderError(error) : nothing} ${renderApplicationLink(draft, linkTo)}
     ${emptyReview ? renderEmptyReview(emptyReview) : nothing}
     <div class="buttons">
       <button class="quiet" ?disabled=${busy} @click=${() => onCancel(draft)}>
@@ -237,15 +255,19 @@ export function renderEditorButton(config) {
 }
 
 /** Returns the usage of the step's changes that are still current, the worst first. */
-function usagesOf({ version, keys }, { properties, deleted = {} }) {
+function usagesOf(version, changes, { properties, deleted = {} }) {
   const stored = new Map(Object.entries(properties));
   const gone = new Map(Object.entries(deleted));
-  const usageOf = (key) =>
-    stored.get(key)?.version === version ? stored.get(key).usage : gone.get(key);
+  const usageOf = ({ key, isDeletion }) => {
+    if (isDeletion) {
+      return gone.get(key);
+    }
+    return stored.get(key)?.version === version ? stored.get(key).usage : undefined;
+  };
   const rank = ({ usage }) => STATES.indexOf(worstState(usage));
   const count = ({ usage }) => usage.states[0]?.count ?? 0;
-  return keys
-    .map((key) => ({ key, usage: usageOf(key) }))
+  return changes
+    .map((change) => ({ key: change.key, usage: usageOf(change) }))
     .filter(({ usage }) => usage)
     .sort((a, b) => rank(a) - rank(b) || count(b) - count(a));
 }
@@ -261,20 +283,54 @@ function renderStepUsage({ key, usage }) {
     </details>`;
 }
 
-/** Renders the step that the editor has written, with the state of its least used value. */
-export function renderWrittenStep(config) {
+/** Renders the state of the least used value. A step that is replaced in part is not in use. */
+function renderUse(changes, config) {
+  const usages = usagesOf(written.version, changes, config);
+  const [worst] = usages;
+  const count = changes.length - usages.length;
+  // The first answer that is drawn may be older than the step.
+  written.firstConfig ??= config;
+  if (count === 0) {
+    return worst ? renderStepUsage(worst) : nothing;
+  }
+  if (config === written.firstConfig || config.stale) {
+    return nothing;
+  }
+  const hasProblem = worst && worstState(worst.usage) !== 'IN_USE';
+  return html`${t('editor.replaced', { count })} ${hasProblem ? renderStepUsage(worst) : nothing}`;
+}
+
+/** The page has the usage of one profile only, so it leads to the others. */
+function renderUseByProfile(config, linkTo) {
+  const byProfile = Map.groupBy(written.changes, ({ profile }) => profile);
+  if (byProfile.size === 1 && byProfile.has(undefined)) {
+    return renderUse(written.changes, config);
+  }
+  const renderProfile = ([profile, changes]) => {
+    if (!profile) {
+      return html`<li>${t('config.profiles.none')}: ${renderUse(changes, config)}</li>`;
+    }
+    const href = linkTo(config.application + ',' + profile, false);
+    return html`<li><a href=${href}>${t('editor.profile.use', { profile })}</a></li>`;
+  };
+  return html`<ul class="usage">
+    ${[...byProfile].map(renderProfile)}
+  </ul>`;
+}
+
+/** Renders the step that the editor has written, and who uses it. */
+export function renderWrittenStep(config, linkTo) {
   if (written?.application !== config.application) {
     return nothing;
   }
-  const [worst] = usagesOf(written, config);
   const onClose = () => {
     written = null;
     redrawThen('editor-open', (button) => button.focus());
   };
   return html`<div class="note editor-result">
     <div role="status">
-      ${t('editor.written', { version: written.version, count: written.keys.length })}
-      ${worst ? renderStepUsage(worst) : nothing}
+      ${t('editor.written', { version: written.version, count: written.changes.length })}
+      ${renderUseByProfile(config, linkTo)}
     </div>
     <button class="quiet small" @click=${onClose}>${t('editor.close')}</button>
   </div>`;

@@ -2,7 +2,7 @@
 
 import { html, nothing, repeat } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
-import { callApi, apiPath, secrets } from '../api.js';
+import { apiPath, secrets } from '../api.js';
 import { redraw, state } from '../store.js';
 import { hasRole } from '../session.js';
 import { link, navigateTo } from '../router.js';
@@ -10,6 +10,8 @@ import { renderDiff } from '../shared/diff.js';
 import { hasMasks, renderSecretsButton } from '../shared/secrets.js';
 import { breakable } from './breakable.js';
 import { askRollBack, byKey, renderStepKey, writerName } from './changes.js';
+import { markFinalBreak, showLineBreaks } from './line-breaks.js';
+import { readInTime } from './read.js';
 import {
   askReversal,
   describeReversal,
@@ -52,7 +54,7 @@ function renderValue(entry) {
   if (entry.value === null) {
     return html`<span class="pill">${t('config.gone')}</span>`;
   }
-  return html`<code>${entry.value}</code>`;
+  return html`<code>${showLineBreaks(entry.value)}</code>`;
 }
 
 function renderVersionSelect(name, chosen, versions, onSelect) {
@@ -92,12 +94,13 @@ function renderDifference(versions, to, from, show) {
     show({ from: version }),
   );
   const toSelect = renderVersionSelect('to', to, versions, (version) => show({ to: version }));
+  const [before, after] = [from, to].map(({ value }) => markFinalBreak(value) ?? '');
   return html`<div class="compare">${fromSelect}${toSelect}</div>
-    ${renderDiff(from.value ?? '', to.value ?? '', from !== to && hasMasks([from, to]))}`;
+    ${renderDiff(before, after, from !== to && hasMasks([from, to]))}`;
 }
 
-export function renderHistory({ application, key, versions }, query, onChanged) {
-  const current = versions.find((entry) => entry.current);
+/** Renders the versions of one property of an application's configuration. */
+export function renderHistory(config, { application, key, versions }, query, onChanged) {
   return html`<section class="card" id="versions">
       <div class="title">
         <h2><code>${key}</code></h2>
@@ -115,7 +118,7 @@ export function renderHistory({ application, key, versions }, query, onChanged) 
             </tr>
           </thead>
           <tbody>
-            ${versions.map((entry) => renderVersionRow(application, key, onChanged, current, entry))}
+            ${versions.map((entry) => renderVersionRow(config, key, onChanged, entry))}
           </tbody>
         </table>
       </div>
@@ -123,7 +126,7 @@ export function renderHistory({ application, key, versions }, query, onChanged) 
     ${renderComparison(application, key, versions, query)}`;
 }
 
-function renderVersionRow(application, key, onChanged, current, entry) {
+function renderVersionRow(config, key, onChanged, entry) {
   return html`<tr>
     <td data-label=${t('config.at')}>${formatTime(entry.at)}</td>
     <td data-label=${t('config.by')}>${renderWriter(entry)}</td>
@@ -132,18 +135,18 @@ function renderVersionRow(application, key, onChanged, current, entry) {
       <code>${entry.version}</code
       >${entry.current ? html` <span class="pill good">${t('config.current')}</span>` : nothing}
     </td>
-    <td class="acts">${renderRollBackButton(application, key, onChanged, current, entry)}</td>
+    <td class="acts">${renderRollBackButton(config, key, onChanged, entry)}</td>
   </tr>`;
 }
 
-function renderRollBackButton(application, key, onChanged, current, entry) {
+function renderRollBackButton(config, key, onChanged, entry) {
   const canRollBack = hasRole('operator') && !entry.current && entry.value !== null;
   if (!canRollBack) {
     return nothing;
   }
   return html`<button
     class="quiet small"
-    @click=${() => askRollBack(application, key, entry, current, onChanged)}
+    @click=${() => askRollBack(config, key, entry, onChanged)}
   >
     ${t('config.back')}
   </button>`;
@@ -158,7 +161,7 @@ export function loadSteps(name) {
   if (stepsState?.application !== application) {
     stepsState = { application, limit: STEPS_PER_PAGE, open: new Set(), attempt: null };
   }
-  return callApi('GET', apiPath`config/${application}/history/steps?limit=${stepsState.limit}`);
+  return readInTime(apiPath`config/${application}/history/steps?limit=${stepsState.limit}`);
 }
 
 function currentAttempt() {
@@ -218,7 +221,7 @@ function toggleDiff(application, version) {
 function loadDiff(application, version) {
   attemptAction('diff', version, async (attempt) => {
     attempt.hasSecrets = secrets.areShown();
-    attempt.diff = await callApi('GET', apiPath`config/${application}/history/steps/${version}`);
+    attempt.diff = await readInTime(apiPath`config/${application}/history/steps/${version}`);
   });
 }
 

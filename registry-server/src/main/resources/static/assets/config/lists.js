@@ -4,6 +4,17 @@ const BRACKETS = /\[([^\]]*)]/g;
 
 const INDEX = /^(?:0|[1-9]\d*)$/;
 
+/** The version of a property or a list that does not exist, as a condition. */
+export const NO_VERSION = '0';
+
+/** Returns the part of a key before its first index, or undefined if it has none. */
+export const listOf = (key) => key.match(/^(.*?)\[\d+]/s)?.[1];
+
+/** Returns the version that a list has in the server's answer for an application. */
+export function versionOfList({ lists = {} }, list) {
+  return Object.hasOwn(lists, list) ? lists[list] : NO_VERSION;
+}
+
 /** Returns the set of texts in brackets that follow each name, also inside other lists. */
 function indexesByName(keys) {
   const indexes = new Map();

@@ -3,9 +3,18 @@
 import { html, nothing } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
 import { ApiError, callApi, apiPath } from '../api.js';
-import { openDialog, renderReasonField } from '../dialog.js';
-import { renderDiffLines } from '../shared/diff.js';
-import { byKey, renderChangeGroups, renderStepKey, writerName } from './changes.js';
+import { openDialog, renderError, renderReasonField } from '../dialog.js';
+import { redraw } from '../store.js';
+import {
+  byKey,
+  describeKey,
+  renderChangeGroups,
+  renderChangeLines,
+  renderGapNote,
+  renderStepKey,
+  writerName,
+} from './changes.js';
+import { readInTime } from './read.js';
 
 /** The problems that have a translation, besides those with a cause. */
 const PROBLEMS = ['no-such-step', 'config-changed', 'deletes-most-values', 'too-large-for-zookeeper'];
@@ -51,7 +60,7 @@ function renderChange(change) {
   return html`<li>
     <div>${renderStepKey(change)} ${change.beforeKnown === false ? unknown : nothing}</div>
     <div class="diff code">
-      ${hasLines ? renderDiffLines(change.before, change.value, change.masked) : t('config.gone')}
+      ${hasLines ? renderChangeLines(change.before, change.value, change.masked) : t('config.gone')}
     </div>
   </li>`;
 }
@@ -107,18 +116,20 @@ function renderWarnings(action, { application, step, changes, stored, deletesMos
 /**
  * Loads what an undo or a rollback would change.
  * @param action 'undo', 'rollback', or 'before' for a rollback to just before the step
+ * @param closeGaps whether an undo renumbers the lists in which it would leave a gap
  */
-export function loadPreview(action, application, version) {
+export async function loadPreview(action, application, version, closeGaps = false) {
   const path =
     action === 'before'
       ? apiPath`config/${application}/history/rollback?before=${version}`
       : apiPath`config/${application}/history/${action}?version=${version}`;
-  return callApi('GET', path);
+  return closeGaps ? { ...(await readInTime(path + '&closeGaps=true')), closeGaps } : readInTime(path);
 }
 
-function sendReversal(action, version, { application, deletesMost, fingerprint }, reason) {
+function sendReversal(action, version, preview, reason) {
+  const { application, deletesMost, fingerprint, closeGaps } = preview;
   if (action === 'undo') {
-    const body = { version, reason };
+    const body = { version, reason, fingerprint, closeGaps };
     return callApi('POST', apiPath`config/${application}/history/undo`, { body });
   }
   const target = action === 'before' ? { before: version } : { version };
@@ -130,48 +141,61 @@ function sendReversal(action, version, { application, deletesMost, fingerprint }
 /** Returns the name under which an action has the texts that all rollbacks share. */
 export const kindOf = (action) => (action === 'before' ? 'rollback' : action);
 
+/** Returns a refusal in the page's language, and any other error as it is. */
+function translateRefusal(kind, error) {
+  const detail = explainRefusal(error);
+  const title = t(`config.${kind}.refused`);
+  return detail ? new ApiError(error.status, { title, detail }) : error;
+}
+
 /**
- * Shows the server's preview, and writes the changes after confirmation. If the values of a
- * rollback have changed by then, nothing is written, and the dialog shows the new preview.
+ * Shows the server's preview, and writes the changes after confirmation. If the preview no longer
+ * holds by then, nothing is written, and the dialog shows the new one.
  * @param onDone receives the server's result
  */
 export function askReversal(action, version, firstPreview, onDone) {
   const { application, step } = firstPreview;
   const kind = kindOf(action);
   let preview = firstPreview;
-  const confirm = async (reason) => {
+  let isClosingGaps = false;
+  let gapError = null;
+  const rethrow = (error) => Promise.reject(translateRefusal(kind, error));
+  const reload = async (closeGaps) => {
+    preview = await loadPreview(action, application, version, closeGaps).catch(rethrow);
+    gapError = null;
+  };
+  const onCloseGaps = async () => {
+    isClosingGaps = true;
+    redraw();
     try {
-      return await sendReversal(action, version, preview, reason);
+      await reload(true);
     } catch (error) {
-      if (error.status !== 412 || kind !== 'rollback') {
-        throw error;
-      }
-      preview = await loadPreview(action, application, version);
-      const detail = t('config.rollback.' + (preview.changes.length > 0 ? 'outdated' : 'empty'));
-      throw new ApiError(error.status, { title: t('config.rollback.refused'), detail });
+      gapError = error;
     }
+    isClosingGaps = false;
+  };
+  const renderChanges = () => {
+    const { changes, gaps = [], closeGaps } = preview;
+    if (changes.length === 0) {
+      return html`<p>${t(`config.${kind}.empty`)}</p>`;
+    }
+    const note = { missingKeys: gaps.map(describeKey), isRenumbered: closeGaps };
+    return html`${renderGapNote(note, onCloseGaps)}${gapError ? renderError(gapError) : nothing}
+    ${renderWarnings(action, preview)}${renderPreview(changes)}`;
   };
   openDialog({
     title: t(`config.${action}.title`, { application, version }),
     text: t(`config.${action}.text`),
     confirm: t(`config.${kind}.confirm`),
     danger: preview.deletesMost,
-    canConfirm: () => preview.changes.length > 0,
+    canConfirm: () => preview.changes.length > 0 && !isClosingGaps,
     content: () =>
       html`<p class="soft">
           ${formatTime(step.at)} · ${writerName(step)} ·
           ${givenReason(step) ?? t('author.noreason')}
         </p>
-        ${renderWarnings(action, preview)}${renderPreview(preview.changes)}
-        ${renderReasonField(true)}`,
-    action: async ({ reason }) => {
-      try {
-        onDone(await confirm(reason));
-      } catch (error) {
-        const detail = explainRefusal(error);
-        const title = t(`config.${kind}.refused`);
-        throw detail ? new ApiError(error.status, { title, detail }) : error;
-      }
-    },
+        ${renderChanges()} ${renderReasonField(true)}`,
+    action: ({ reason }) => sendReversal(action, version, preview, reason).then(onDone, rethrow),
+    reload: () => reload(preview.closeGaps),
   });
 }

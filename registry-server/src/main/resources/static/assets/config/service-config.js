@@ -3,13 +3,14 @@
 
 import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
-import { callApi, apiPath, secrets } from '../api.js';
+import { apiPath, secrets } from '../api.js';
 import { redraw } from '../store.js';
 import { link } from '../router.js';
 import { renderError } from '../dialog.js';
 import { liveData, parseLaneName } from '../model.js';
 import { groupProfiles, parseConfigName, renderApplicationCard } from './application-card.js';
 import { loadSteps } from './history.js';
+import { readInTime } from './read.js';
 import { renderAnonymousNote } from '../shared/author.js';
 import './messages.js';
 
@@ -25,6 +26,8 @@ let steps = null;
 /** Whether the answer has its secrets instead of masks. */
 let hasSecrets = false;
 let error = null;
+/** Polling waits for the pending answer, or a slow server would never be heard. */
+let isLoading = false;
 let pollTimer = null;
 let reloadTimer = null;
 let latestRequestId = 0;
@@ -40,9 +43,10 @@ async function load() {
   const { name, showsSteps } = wanted;
   let answers = [answer, steps, hasSecrets];
   let failure = null;
+  isLoading = true;
   try {
     answers = await Promise.all([
-      callApi('GET', name ? apiPath`config?selected=${name}` : 'config'),
+      readInTime(name ? apiPath`config?selected=${name}` : 'config'),
       showsSteps ? loadSteps(name) : null,
       secrets.areShown(),
     ]);
@@ -52,6 +56,7 @@ async function load() {
   if (requestId === latestRequestId) {
     [answer, steps, hasSecrets] = answers;
     error = failure;
+    isLoading = false;
     redraw();
   }
 }
@@ -67,7 +72,7 @@ export function enter(service, query, isOpen) {
     load();
   }
   pollTimer ??= setInterval(() => {
-    if (wanted.name && !document.hidden) {
+    if (wanted.name && !document.hidden && !isLoading) {
       load();
     }
   }, POLL_INTERVAL_MS);
@@ -106,7 +111,7 @@ export function summarize(service) {
 function renderCard(service) {
   const isHidden = hasSecrets && !secrets.areShown();
   if (!wanted?.name || answer?.selected?.application !== wanted.name || isHidden) {
-    return error ? nothing : html`<p class="empty reading">${t('overview.unknown')}</p>`;
+    return error ? nothing : html`<p class="empty reading">${t('config.reading')}</p>`;
   }
   const linkTo = (name, showsSteps) => {
     const { profile } = parseConfigName(name);

@@ -4,7 +4,7 @@ import { t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { redraw } from '../store.js';
 import { link } from '../router.js';
-import { byKey } from './changes.js';
+import { byKey, describeKey } from './changes.js';
 import { describeReversal, givenReason } from './reversal.js';
 import './messages.js';
 
@@ -56,10 +56,6 @@ function describeChanges(changes) {
     return t('config.count', { count: changes.length });
   }
   return changes.toSorted(byKey).map(describeKey).join(t('list.and'));
-}
-
-function describeKey({ key, profile }) {
-  return profile ? `${key} (${t('config.step.profile', { profile })})` : key;
 }
 
 function describePurpose(step) {

@@ -11,6 +11,7 @@ import { breakable } from './breakable.js';
 import { askEdit, askRemove, byKey } from './changes.js';
 import { isEditing, renderEditor, renderEditorButton, renderWrittenStep } from './editor.js';
 import { renderWriter } from './history.js';
+import { showLineBreaks } from './line-breaks.js';
 import { STATES, renderUsageBadge, renderInstancesByState, worstState } from './usage.js';
 
 /**
@@ -106,13 +107,13 @@ function previewStart(value) {
 
 function renderValue(value, isOpen) {
   if (isOpen) {
-    const start = breakable(value.slice(0, PREVIEW_LENGTH));
-    return html`<code class="expanded" tabindex="0">${start}${value.slice(PREVIEW_LENGTH)}</code>`;
+    const renderLine = (line) => [breakable(line.slice(0, PREVIEW_LENGTH)), line.slice(PREVIEW_LENGTH)];
+    return html`<code class="expanded" tabindex="0">${showLineBreaks(value, renderLine)}</code>`;
   }
   const from = previewStart(value);
   const to = from + PREVIEW_LENGTH;
   const text = (from > 0 ? '…' : '') + value.slice(from, to) + (to < value.length ? '…' : '');
-  return html`<code class="preview">${breakable(text)}</code>`;
+  return html`<code class="preview">${showLineBreaks(text, breakable)}</code>`;
 }
 
 function renderOperatorButton(label, key, style, action) {
@@ -160,7 +161,7 @@ function renderRow(config, property, onChanged) {
   const { application } = config;
   const { key, value, usage, refused } = property;
   const isOpen = viewState.open.has(key);
-  const onEdit = () => askEdit(application, key, property, onChanged);
+  const onEdit = () => askEdit(config, key, onChanged);
   return html`<tr class=${isOpen ? 'open' : nothing}>
       <th scope="row">
         <a href=${link('config', [application, key])}><code>${breakable(key)}</code></a>
@@ -218,7 +219,7 @@ export function renderValues(config, search, onChanged, linkTo) {
   if (isEditing(application)) {
     return renderEditor(config, onChanged, linkTo);
   }
-  return html`${renderWrittenStep(config)}${renderStoredValues(config, onChanged)}`;
+  return html`${renderWrittenStep(config, linkTo)}${renderStoredValues(config, onChanged)}`;
 }
 
 function renderStoredValues(config, onChanged) {

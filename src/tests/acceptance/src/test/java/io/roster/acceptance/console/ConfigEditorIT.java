@@ -122,11 +122,11 @@ class ConfigEditorIT extends AbstractConfigConsole {
 			assertRefused(console, "a=1\n\nb=${b}", "Line 3: The placeholders", "b=${b}");
 			assertRefused(console, "a=1\nb=C:\\users", "line 2", "b=C:\\users");
 			assertRefused(console, "a=1\nserver:\n  port: 80", "Line 2 is YAML", "server:");
-			assertRefused(console, profileDocument, "Line 3: the text has a document for a profile",
-					"spring.config.activate.on-profile: dev");
 			console.go("config/typos,prod").button("Edit as text").click();
-			assertRefused(console, profileDocument, "Line 3: the text has a document for a profile",
+			assertRefused(console, profileDocument, "Line 3: this is the text of one profile",
 					"spring.config.activate.on-profile: dev");
+			console.text("Edit the text of typos").click();
+			assertThat(text(console)).hasAttribute("aria-label", "Values of typos");
 		}
 	}
 
@@ -237,17 +237,86 @@ class ConfigEditorIT extends AbstractConfigConsole {
 	}
 
 	@Test
-	void aRefusedDocumentLinksToTheTextOfItsProfile() {
-		String file = "a: 1\n---\nspring.config.activate.on-profile: docker\na: 2";
-		try (ConsolePage console = edit("visits")) {
-			review(console, file);
-			console.text("Edit the text of the profile docker").click();
-			assertThat(text(console)).hasAttribute("aria-label", "Values of visits,docker");
-			review(console, "a: 2");
+	void aNewApplicationBeginsWithAFileThatHasProfiles() {
+		try (ConsolePage console = open("config/elsewhere", OPERATOR)) {
+			console.button("New application").click();
+			console.dialog().getByLabel("Application").fill("visits ");
+			console.agree("Edit as text");
+			review(console, "a: 1\n---\nspring.config.activate.on-profile: docker\na: 2\npassword: s3cret");
+			assertThat(console.dialog()).containsText("3 properties are added");
+			assertThat(console.dialog()).not().containsText("s3cret");
 			confirm(console);
-			assertThat(values("visits,docker")).isEqualTo(Map.of("a", "2"));
-			console.go("config/visits");
-			assertThat(text(console)).hasValue(file);
+			assertThat(values("visits")).isEqualTo(Map.of("a", "1"));
+			JsonNode secret = Http.send(request("visits,docker", OPERATOR)).json().path("properties").path("password");
+			assertThat(secret.path("value").asString()).isEqualTo("s3cret");
+			assertThat(secret.path("version")).isEqualTo(properties("visits").path("a").path("version"));
+			assertThat(console.findings()).isEmpty();
+			console.text("See who uses the profile docker").click();
+			assertThat(console.row("password")).isVisible();
+		}
+	}
+
+	@Test
+	void aListThatChangesDuringAnEditIsAConflict() {
+		write("routes", Map.of("r[0].id", "a", "r[1].id", "b", "r[1].timeout", "5"));
+		try (ConsolePage console = open("config/routes", OPERATOR)) {
+			console.button("Edit: r[1].timeout").click();
+			console.dialog().getByLabel("Value").fill("9");
+			write("routes", Map.of("r[0].id", "b", "r[1].id", "c"));
+			console.press(console.dialog(), "Write");
+			assertThat(console.dialog().locator(".plus")).containsText(new String[] { "r[0].id=b", "r[1].id=c" });
+			assertThat(values("routes")).containsEntry("r[1].timeout", "5");
+			assertThat(console.findings()).isEmpty();
+			console.agree("Replace it with my value");
+			assertThat(console.row("r[1].timeout")).containsText("9");
+
+			console.button("Edit as text").click();
+			review(console, "r[0].id=b\nr[1].id=c\nr[1].timeout=7");
+			console.dialog().getByLabel("Reason").fill("faster");
+			write("routes", Map.of("r[0].id", "c", "r[1].id", "d"));
+			console.press(console.dialog(), "Write the step");
+			assertThat(console.dialog()).containsText("Somebody changed the list r");
+			console.agree("Write the step");
+			assertThat(values("routes")).isEqualTo(Map.of("r[0].id", "b", "r[1].id", "c", "r[1].timeout", "7"));
+		}
+	}
+
+	@Test
+	void anUndoClosesItsGapAndEndsTheUseOfTheStep() {
+		write("stops", Map.of("s[0]", "a"));
+		try (ConsolePage console = edit("stops")) {
+			review(console, "s[0]=a\ns[1]=b");
+			confirm(console);
+			String second = properties("stops").path("s[1]").path("version").asString();
+			write("stops", Map.of("s[2]", "c"));
+			console.go("config/stops?tab=steps").button("Undo step " + second).click();
+			assertThat(console.dialog()).containsText("a gap at s[1].");
+			console.press(console.dialog(), "Close the gap");
+			assertThat(console.dialog()).containsText("The elements are renumbered.");
+			console.dialog().getByLabel("Reason").fill("closed");
+			console.agree("Undo the step");
+			assertThat(values("stops")).isEqualTo(Map.of("s[0]", "a", "s[1]", "c"));
+			assertThat(console.go("config/stops").main().locator(".editor-result")).containsText("undone or replaced");
+		}
+	}
+
+	@Test
+	void aNewPropertyGetsNoStraySpaceAndNoLineBreakByAccident() {
+		write("typed", Map.of("ride.price", "1", "sign", "Zoo\n"));
+		try (ConsolePage console = open("config/typed", OPERATOR)) {
+			assertThat(console.row("sign").getByLabel("line break")).isVisible();
+			console.button("Add property").click();
+			console.dialog().getByLabel("Value").fill("2.75");
+			console.dialog().getByLabel("Value").press("Enter");
+			Map.of("ride.price ", "has the property ride.price already", "ride.z=3", "includes a value")
+				.forEach((key, message) -> {
+					console.dialog().getByLabel("Property").fill(key);
+					console.press(console.dialog(), "Add");
+					assertThat(console.dialog().getByRole(AriaRole.ALERT)).containsText(message);
+				});
+			console.dialog().getByLabel("Property").fill("ride.z ");
+			console.agree("Add");
+			assertThat(values("typed")).isEqualTo(Map.of("ride.price", "1", "sign", "Zoo\n", "ride.z", "2.75"));
 		}
 	}
 
@@ -282,7 +351,7 @@ class ConfigEditorIT extends AbstractConfigConsole {
 			write("shared", Map.of("fresh", "bob"));
 			console.dialog().getByLabel("Reason").fill("first try");
 			console.press(console.dialog(), "Write the step");
-			assertThat(console.dialog()).containsText("Nothing was written");
+			assertThat(console.dialog()).containsText("Nothing was done");
 			assertThat(conflicts).containsText(new String[] { "both", "dropped", "fresh" });
 			assertThat(values("shared")).containsEntry("mine", "1").containsEntry("fresh", "bob");
 

@@ -22,7 +22,7 @@ class ConfigRollbackIT extends AbstractConfigConsole {
 			console.dialog().getByLabel("Reason").fill("as yesterday");
 			write("pay", "meanwhile", set("payments.enabled", "false"));
 			console.press(console.dialog(), "Roll back the values");
-			assertThat(console.dialog().getByRole(AriaRole.ALERT)).containsText("Nothing was rolled back.");
+			assertThat(console.dialog().getByRole(AriaRole.ALERT)).containsText("Nothing was done");
 			assertThat(console.dialog()).containsText("payments.enabled");
 			assertThat(console.dialog().getByLabel("Reason")).hasValue("as yesterday");
 

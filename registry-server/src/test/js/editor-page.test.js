@@ -1,0 +1,57 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+
+import * as page from 'console/config/config.js';
+import { renderEditor, renderEditorButton, renderWrittenStep } from 'console/config/editor.js';
+import { parseRoute } from 'console/router.js';
+import { state } from 'console/store.js';
+import { answerWith, confirm, dialog, fileWith, until } from './support/editor.js';
+import { draw, textOf } from './support/page.js';
+
+const usage = (name) => ({ instances: 2, states: [{ state: name, count: 2, examples: [] }] });
+
+const shop = (properties, deleted = {}) => ({ application: 'shop', properties, deleted });
+
+state.caller = { role: 'operator' };
+globalThis.scrollTo = () => {};
+
+test('a refused step that is undone is not shown as in use', async (context) => {
+  draw(renderEditorButton(shop({}))).querySelector('button').click();
+  const editor = draw(renderEditor(shop({}), () => {}));
+  editor.querySelector('textarea').value = 'wait=soon';
+  editor.querySelector('textarea').dispatchEvent(new globalThis.window.Event('input'));
+  answerWith(fileWith({ wait: 'soon' }), shop({}), { version: '8' });
+  editor.querySelector('.buttons button:last-child').click();
+  await until(dialog);
+  await confirm(context);
+
+  const banner = (config) => textOf(draw(renderWrittenStep(config)).querySelector('[role=status]'));
+  assert.equal(banner(shop({})), 'Step 8 is written, with 1 change.');
+  assert.match(banner(shop({ wait: { version: '8', usage: usage('REFUSED') } })), /refused by 2 of 2/);
+  assert.equal(
+    banner(shop({}, { wait: usage('IN_USE') })),
+    'Step 8 is written, with 1 change. 1 of its changes has been undone or replaced since.',
+  );
+});
+
+test('the page loads, could not be loaded, or is empty', async (context) => {
+  context.after(page.leave);
+  const text = () => textOf(draw(page.view(state.route)));
+  const open = (answer) => {
+    answerWith(answer);
+    state.route = parseRoute('#/config');
+    page.enter(state.route);
+  };
+  open({ status: 503, detail: 'No quorum.' });
+  assert.match(text(), /Reading the configuration/);
+  await until(() => text().includes('No quorum.'));
+  assert.doesNotMatch(text(), /Reading|No application/);
+
+  open({ applications: [] });
+  await until(() => text().includes('No application has configuration yet.'));
+  assert.doesNotMatch(text(), /Reading|No quorum/);
+
+  open({ status: 503, detail: 'No quorum.' });
+  await until(() => text().includes('No quorum.'));
+  assert.doesNotMatch(text(), /No application/);
+});
