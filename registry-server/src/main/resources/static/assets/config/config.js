@@ -164,7 +164,7 @@ function renderApplications(selected) {
   const count = groupProfiles(applications.applications).length;
   const allLink = html`<a href=${link('config')}>${t('config.showall', { count })}</a>`;
   const onAdd = () => askAdd(isLoaded(selected) ? selectedConfig : null, load);
-  const addButtons = html`<button class="quiet small" @click=${askNewApplication}>
+  const addButtons = html`<button class="quiet small new" @click=${askNewApplication}>
       ${t('editor.new')}
     </button>
     <button class="quiet small" @click=${onAdd}>${t('config.add')}</button>`;

@@ -51,7 +51,7 @@ class ConfigTests extends AbstractServerTests {
 		assertThat(this.nodes.read("/config/writes/ride.price", new Stat())).isEqualTo("2.50");
 		JsonNode application = this.api.json("/api/v1/config/writes");
 		assertThat(application.propertyNames()).containsExactly("revision", "stale", "ageMs", "application",
-				"properties", "deleted", "instances");
+				"properties", "lists", "deleted", "instances");
 		assertThat(application.get("revision").isString()).isTrue();
 		JsonNode price = application.get("properties").get("ride.price");
 		assertThat(price.get("value").asString()).isEqualTo("2.50");
