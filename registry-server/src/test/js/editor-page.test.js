@@ -2,7 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 
 import * as page from 'console/config/config.js';
-import { renderEditor, renderEditorButton, renderWrittenStep } from 'console/config/editor.js';
+import { askNewApplication, renderEditor, renderEditorButton, renderWrittenStep } from 'console/config/editor.js';
+import { closeDialog } from 'console/dialog.js';
 import { parseRoute } from 'console/router.js';
 import { state } from 'console/store.js';
 import { answerWith, confirm, dialog, fileWith, until } from './support/editor.js';
@@ -32,6 +33,14 @@ test('a refused step that is undone is not shown as in use', async (context) => 
     banner(shop({}, { wait: usage('IN_USE') })),
     'Step 8 is written, with 1 change. 1 of its changes has been undone or replaced since.',
   );
+});
+
+test('the unanswered check of a new name is no change that may have been made', async (context) => {
+  globalThis.fetch = () => Promise.reject(new TypeError('Failed to fetch'));
+  askNewApplication();
+  await confirm(context, { application: 'visits' });
+  assert.match(textOf(dialog().querySelector('[role=alert]')), /The server did not answer\.$/);
+  closeDialog();
 });
 
 test('the page loads, could not be loaded, or is empty', async (context) => {

@@ -122,6 +122,7 @@ export function askNewApplication() {
     title: t('editor.new'),
     text: t('editor.new.text'),
     confirm: t('editor.open'),
+    onlyReads: true,
     content: renderApplicationField(),
     action: async (fields) => {
       const application = fields.application.trim();

@@ -8,7 +8,7 @@ import { endpointOf, parseLaneName } from '../model.js';
 import { renderServiceChart } from './bars.js';
 import { shareActivity } from './lanes.js';
 import { renderMoreButton, rowLimit } from './more.js';
-import { stepActivity } from '../config/step-activity.js';
+import { areStepsKnown, renderStepsNote, stepActivity } from '../config/step-activity.js';
 import { renderActivityList, toEntries, toneOf } from '../shared/activity.js';
 import '../shared/service-messages.js';
 
@@ -20,6 +20,8 @@ const RETRY_DELAY_MS = 2_000;
  * until they are loaded, and the error of the last request.
  */
 let history = { name: null, events: [] };
+
+const applicationOf = (name) => parseLaneName(name)?.service ?? name;
 
 const isRecent = ({ at }) => Date.now() - at < HOUR;
 
@@ -73,7 +75,7 @@ function inOrder(entries) {
 
 /** Returns the entries about the instances, lanes and configuration of a service, newest first. */
 function activityOf(name) {
-  const application = parseLaneName(name)?.service ?? name;
+  const application = applicationOf(name);
   const own = (history.name === name && history.entries) || [];
   return [...own, ...shareActivity(application), ...stepActivity(application, name)].sort(
     (a, b) => (b.order ?? b.at) - (a.order ?? a.at),
@@ -87,7 +89,8 @@ export function summarizeEvents(name) {
   }
   const entries = activityOf(name).filter(isRecent);
   const hasLoss = entries.some((entry) => entry.change === 'LEFT' && toneOf(entry) === 'bad');
-  return { count: entries.length, tone: hasLoss ? 'warn' : '' };
+  const count = areStepsKnown(applicationOf(name)) ? entries.length : undefined;
+  return { count, tone: hasLoss ? 'warn' : '' };
 }
 
 function renderList(name, place) {
@@ -103,7 +106,11 @@ function renderList(name, place) {
     return error ? note : html`<p class="soft reading">${t('activity.reading')}</p>`;
   }
   const found = activityOf(name).filter(({ places }) => !place || place in places);
-  return html`${note} ${renderActivityList(found.slice(0, rowLimit()))}
+  // A step belongs to no address.
+  const stepsNote = place ? nothing : renderStepsNote(applicationOf(name));
+  const isUnknown = found.length === 0 && stepsNote !== nothing;
+  return html`${note} ${stepsNote}
+  ${isUnknown ? nothing : renderActivityList(found.slice(0, rowLimit()))}
   ${renderMoreButton(found.length)}`;
 }
 

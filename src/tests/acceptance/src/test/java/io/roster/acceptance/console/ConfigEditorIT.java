@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.Route;
 import com.microsoft.playwright.options.AriaRole;
 import io.roster.acceptance.Http;
 import org.jspecify.annotations.NullMarked;
@@ -60,6 +61,26 @@ class ConfigEditorIT extends AbstractConfigConsole {
 			report("{\"context\": \"/config/fares\", \"property\": \"ride.zones[0]\", \"reason\": \"no zone\"}");
 			assertThat(result).containsText("refused by 1 of 1");
 			assertThat(result.getByText("no zone")).isVisible();
+
+			post("fares/history/undo", COLLEAGUE, "{\"version\": \"%s\"}".formatted(version));
+			report("");
+			assertThat(console.row("old")).containsText("in use by 1 of 1");
+			assertThat(result).containsText("3 of its changes have been undone or replaced since.");
+			assertThat(result).not().containsText("in use");
+		}
+	}
+
+	@Test
+	void theEventsOfAServiceSayThatItsStepsCannotBeReadAndRecover() {
+		write("tolls", Map.of("toll.price", "2"));
+		try (ConsolePage console = open("config/tolls", OPERATOR)) {
+			console.page().route("**/history/steps?*", Route::abort);
+			console.go("services/tolls?tab=events");
+			assertThat(console.text("The changes of the configuration could not be read")).isVisible();
+			assertThat(console.text("Nothing happened.")).hasCount(0);
+			console.page().unrouteAll();
+			assertThat(console.main().locator("ol.events")).containsText("toll.price");
+			assertThat(console.text("could not be read")).hasCount(0);
 		}
 	}
 
