@@ -85,7 +85,7 @@ final class ConfigReversal {
 	/**
 	 * Unless this is a dry run, writes the changes and waits for the running instances to
 	 * report their use.
-	 * @param request the body of the request, without the reason
+	 * @param request the body of the request, without the reason and the fingerprint
 	 * @return the exit code
 	 */
 	int finish(ConfigDiff diff, Map<String, ?> request) {
@@ -108,6 +108,9 @@ final class ConfigReversal {
 
 	private void write(ConfigDiff diff, Map<String, ?> request) {
 		Map<String, Object> body = new HashMap<>(request);
+		if (diff.json().has("fingerprint")) {
+			body.put("fingerprint", diff.json().getString("fingerprint"));
+		}
 		if (this.options.why != null) {
 			body.put("reason", this.options.why);
 		}

@@ -18,9 +18,8 @@ import picocli.CommandLine.Parameters;
 		footer = { "",
 				"The application and all its profiles get these values in one new step. A repeated rollback writes nothing, "
 						+ "and succeeds. If the history cannot prove the values, the command changes nothing, "
-						+ "and names the oldest version that it can prove. The rollback also reverses "
-						+ "a value that somebody writes while the command runs. The command then prints the changes again, "
-						+ "as it has written them." })
+						+ "and names the oldest version that it can prove. It also changes nothing "
+						+ "if the changes that it has printed are outdated by the time it writes them." })
 final class ConfigRollbackCommand extends Subcommand implements Callable<Integer> {
 
 	@Parameters(index = "0", paramLabel = "APPLICATION",

@@ -73,9 +73,6 @@ final class ConfigUndoCommand extends Subcommand implements Callable<Integer> {
 		Map<String, Object> request = new HashMap<>();
 		// Names the step of the preview, because another step may be the latest by now.
 		request.put("version", preview.getObject("step").getString("version"));
-		if (preview.has("fingerprint")) {
-			request.put("fingerprint", preview.getString("fingerprint"));
-		}
 		if (this.closeGaps) {
 			request.put("closeGaps", true);
 		}

@@ -203,13 +203,13 @@ class ConfigStepsTests {
 	}
 
 	@Test
-	void aRollbackPrintsTheWriteOfAColleagueThatItHasReversedAsItsHelpSays() {
-		this.server.answer(ROLLBACK_PREVIEW, PREVIEW);
-		this.server.answer(ROLLBACK, "{'version':'9','changes':[{'key':'paused','before':'true'}]}");
-		assertThat(this.server.run("config", "rollback", "shop", "7", "--wait", "0s").lines()).containsSubsequence(
-				"Somebody has written values meanwhile. The changes are now:", "- paused=true", "Written.");
-		assertThat(this.server.run("config", "rollback", "--help").out().replaceAll("\\s+", " "))
-			.contains("also reverses a value that somebody writes while the command runs");
+	void aRollbackSendsItsPreviewAsACondition() throws Exception {
+		this.server.answer(ROLLBACK_PREVIEW, PREVIEW.replace("'changes'", "'fingerprint':'seen','changes'"));
+		this.server.answer(ROLLBACK, 412, "{'detail':'changed since the preview'}");
+		Run run = this.server.run("config", "rollback", "shop", "7");
+		run.assertFailed(1, "changed since the preview");
+		assertThat(run.out()).doesNotContain("Written");
+		assertThat(this.server.lastRequest().json()).containsEntry("fingerprint", "seen");
 	}
 
 	@Test
