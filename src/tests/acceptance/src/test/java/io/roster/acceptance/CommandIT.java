@@ -74,6 +74,16 @@ class CommandIT {
 	}
 
 	@Test
+	void anOlderJavaIsNamed(@TempDir Path home) throws Exception {
+		Path java = Files.writeString(Files.createDirectory(home.resolve("bin")).resolve("java"), "exit 99");
+		assertThat(java.toFile().setExecutable(true)).isTrue();
+		Files.writeString(home.resolve("release"), "JAVA_VERSION=\"21.0.8\"\n");
+		Answer answer = run(Path.of("/usr/bin/env"), "JAVA_HOME=" + home, this.program.toString(), "--version");
+		assertThat(answer.code()).isEqualTo(1);
+		assertThat(answer.errors()).contains("needs Java 25 or newer", java.toString());
+	}
+
+	@Test
 	void anInstanceIsTakenOutOfServiceAndPutBack() throws Exception {
 		for (String address : List.of("10.1.2.3", "fd00::3")) {
 			Http.Answer answer = Http.post(this.server.uri("/api/v1/services/单车/instances"),
