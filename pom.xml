@@ -55,7 +55,7 @@
          Large pages save kernel time, and a large metaspace saves garbage collections. The servers' tests need the larger code cache.
          A test provokes a failed thread start. The JVM's log of it would corrupt Surefire's channel, and only repeats the exception.
          Spring's tests load Mockito, which attaches an agent. The last three options let it do so without a second process or a JVM warning.
-         The parallelism makes CompletableFuture of JDK 17 use the common pool on two processors, as it does on larger machines. -->
+         On two processors, the common pool would have one thread, and tests that block it would wait for each other. -->
     <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -Xshare:off</test.jvm>
     <!-- Surefire and Failsafe write the output of tests to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>

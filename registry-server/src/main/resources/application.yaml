@@ -9,9 +9,6 @@ server:
     keep-alive-timeout: 75s
     # New connections wait here while idle ones are closed to make room.
     accept-count: 1024
-    threads:
-      # Until JDK 21, which has virtual threads, a request keeps a thread while its body arrives.
-      max: 1000
     # Who asks again and again keeps its connection.
     max-keep-alive-requests: -1
   servlet:

@@ -1,6 +1,5 @@
 package io.roster.lockservice;
 
-import io.roster.http.client.IdleConnections;
 import io.roster.http.health.EventThreadHealthIndicator;
 
 import org.springframework.boot.SpringApplication;
@@ -22,7 +21,6 @@ public class LockServiceApplication {
 	 * @param args command line properties
 	 */
 	public static void main(String[] args) {
-		IdleConnections.limit();
 		SpringApplication.run(LockServiceApplication.class, args);
 	}
 

@@ -133,10 +133,7 @@ class LockClientConnectionTests {
 		assertThat(selectors(threads)).isEqualTo(3);
 		this.client.close();
 		// One stays, for locks that are released after the close.
-		await().atMost(BOUND).pollInterval(Duration.ofSeconds(2)).untilAsserted(() -> {
-			System.gc();
-			assertThat(selectors(threads)).isOne();
-		});
+		await().atMost(BOUND).untilAsserted(() -> assertThat(selectors(threads)).isOne());
 	}
 
 	private static long selectors(ThreadGroup group) {

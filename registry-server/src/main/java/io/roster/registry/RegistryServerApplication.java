@@ -1,7 +1,6 @@
 package io.roster.registry;
 
 import io.roster.ensemble.TransactionLimit;
-import io.roster.http.client.IdleConnections;
 import io.roster.http.health.EventThreadHealthIndicator;
 import io.swagger.v3.oas.annotations.OpenAPIDefinition;
 import io.swagger.v3.oas.annotations.info.Info;
@@ -30,7 +29,6 @@ public class RegistryServerApplication {
 	 * @param args command line properties
 	 */
 	public static void main(String[] args) {
-		IdleConnections.limit();
 		TransactionLimit.raise();
 		SpringApplication.run(RegistryServerApplication.class, args);
 	}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.net.http.HttpTimeoutException;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -38,7 +39,7 @@ public final class BoundedCall {
 	public static HttpResponse<byte[]> send(HttpClient http, HttpRequest request, Duration timeout)
 			throws IOException, InterruptedException {
 		CompletableFuture<HttpResponse<byte[]>> response = http.sendAsync(request,
-				(info) -> new BoundedBody(MAX_RESPONSE_BYTES));
+				BodyHandlers.limiting(BodyHandlers.ofByteArray(), MAX_RESPONSE_BYTES));
 		try {
 			return response.get(timeout.toNanos(), TimeUnit.NANOSECONDS);
 		}

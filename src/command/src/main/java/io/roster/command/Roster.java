@@ -108,8 +108,8 @@ public final class Roster implements RootCommand {
 	 */
 	public static void main(String[] args) {
 		int exitCode = run(args);
-		// On exit, the JVM waits 300 ms for threads that are in a system call. Java 17's
-		// HTTP client has such a thread and cannot be closed, so interrupt it.
+		// On exit, the JVM waits 300 ms for threads that are in a system call. Each open
+		// HTTP client has such a thread, as has a closed lock client for late releases.
 		Thread.currentThread().getThreadGroup().interrupt();
 		System.exit(exitCode);
 	}

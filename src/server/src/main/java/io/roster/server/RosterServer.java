@@ -3,7 +3,6 @@ package io.roster.server;
 import io.roster.command.Roster;
 import io.roster.ensemble.TransactionLimit;
 import io.roster.http.access.AccessRules;
-import io.roster.http.client.IdleConnections;
 import io.roster.http.stream.OpenRequestLimit;
 import io.roster.http.stream.StreamProperties;
 import io.roster.lockservice.LockServiceApplication;
@@ -47,7 +46,6 @@ public class RosterServer {
 	 * @param args command line properties, or a command with its arguments
 	 */
 	public static void main(String[] args) {
-		IdleConnections.limit();
 		TransactionLimit.raise();
 		if (args.length > 0 && Roster.isCommand(args[0])) {
 			Roster.main(args);

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SSLException;
 
 import io.roster.http.client.BundleHttpClient;
-import io.roster.registry.shared.BoundedBody;
 import io.roster.registry.shared.HostNameWarning;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
@@ -119,8 +118,9 @@ class LockServiceClient {
 
 	private HttpResponse<byte[]> sendOnce(HttpRequest request, Duration timeout, long startNanos) {
 		long maxBytes = this.properties.lockServiceMaxAnswer().toBytes();
-		HttpResponse<byte[]> response = await(this.http.get().sendAsync(request, (info) -> new BoundedBody(maxBytes)),
-				timeout, startNanos);
+		HttpResponse.BodyHandler<byte[]> body = HttpResponse.BodyHandlers
+			.limiting(HttpResponse.BodyHandlers.ofByteArray(), maxBytes);
+		HttpResponse<byte[]> response = await(this.http.get().sendAsync(request, body), timeout, startNanos);
 		String type = response.headers().firstValue(HttpHeaders.CONTENT_TYPE).orElse("");
 		if (GATEWAY_ERRORS.contains(response.statusCode())
 				&& !type.startsWith(MediaType.APPLICATION_PROBLEM_JSON_VALUE)) {
@@ -213,9 +213,12 @@ class LockServiceClient {
 			throw unreachableException("The request timed out after %d s.".formatted(timeout.toSeconds()), true);
 		}
 		catch (ExecutionException ex) {
-			if (NestedExceptionUtils.getRootCause(ex) instanceof BoundedBody.TooLongException tooLong) {
+			// The JDK reports an answer that exceeds the limit only by this message.
+			if (String.valueOf(NestedExceptionUtils.getMostSpecificCause(ex).getMessage())
+				.startsWith("body exceeds capacity")) {
 				throw new LockServiceException(LocksView.FailureKind.FAILED,
-						tooLong.getMessage() + ". Raise roster.console.lock-service-max-answer, or ask for less.");
+						"The answer has more than %d bytes. Raise roster.console.lock-service-max-answer, or ask for less."
+							.formatted(this.properties.lockServiceMaxAnswer().toBytes()));
 			}
 			if (ex.getCause() instanceof IOException cause && cause.getMessage() != null) {
 				// A lock service whose certificate is rejected may still serve its

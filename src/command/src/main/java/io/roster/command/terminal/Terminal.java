@@ -186,20 +186,10 @@ public final class Terminal {
 		return areInputAndOutputTerminals();
 	}
 
-	/** Java 22 to 24 also have a console if the streams are redirected. */
 	@SuppressWarnings("SystemConsoleNull")
 	private static boolean areInputAndOutputTerminals() {
 		Console console = System.console();
-		if (console == null) {
-			return false;
-		}
-		try {
-			return (Boolean) Console.class.getMethod("isTerminal").invoke(console);
-		}
-		catch (ReflectiveOperationException ex) {
-			// Before Java 22, the method is missing, and only a terminal has a console.
-			return true;
-		}
+		return console != null && console.isTerminal();
 	}
 
 	public String green(String text) {

@@ -26,7 +26,7 @@ public class RentalApplication extends SpringBootServletInitializer {
 		return builder.sources(RentalApplication.class);
 	}
 
-	/** Java 17 cannot close its HttpClient, whose thread would outlive a WAR. */
+	/** Spring does not close the JDK's HttpClient, whose thread would outlive a WAR. */
 	@Bean
 	@LoadBalanced
 	RestClient.Builder restClientBuilder() {

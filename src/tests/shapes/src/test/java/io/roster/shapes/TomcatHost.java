@@ -67,18 +67,6 @@ final class TomcatHost extends HttpServlet {
 		Context war = (Context) this.host.findChild("");
 		this.classLoader = new WeakReference<>(war.getLoader().getClassLoader());
 		this.host.removeChild(war);
-		useAnotherRecord();
-	}
-
-	/**
-	 * Java 17 caches the types of the last record whose methods it has linked, and with
-	 * them the class loader of any WAR. The next deployment replaces them in this way.
-	 */
-	private void useAnotherRecord() {
-		record Other(String text) {
-		}
-		Other other = new Other("other");
-		log(other + " " + other.hashCode() + " " + other.equals(new Other("")));
 	}
 
 	@Override

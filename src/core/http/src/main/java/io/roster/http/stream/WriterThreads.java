@@ -1,14 +1,7 @@
 package io.roster.http.stream;
 
 import java.util.concurrent.Executor;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
-
-import org.springframework.boot.thread.Threading;
-import org.springframework.core.env.Environment;
-import org.springframework.core.task.VirtualThreadTaskExecutor;
-import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
+import java.util.concurrent.ThreadFactory;
 
 /**
  * The threads that build and write the responses of open requests, which keeps that work
@@ -17,25 +10,13 @@ import org.springframework.scheduling.concurrent.CustomizableThreadFactory;
  */
 public final class WriterThreads {
 
-	private static final String PREFIX = "stream-";
-
-	private final Executor executor;
-
-	WriterThreads(Environment environment) {
-		this.executor = createExecutor(environment);
-	}
-
 	/**
-	 * The number of threads is unbounded, because a write to a stalled client blocks
-	 * until the web server's timeout and must not delay other writes.
+	 * Each task gets a virtual thread, because a write to a stalled client blocks until
+	 * the web server's timeout and must not delay other writes.
 	 */
-	private static Executor createExecutor(Environment environment) {
-		if (Threading.VIRTUAL.isActive(environment)) {
-			return new VirtualThreadTaskExecutor(PREFIX);
-		}
-		CustomizableThreadFactory threads = new CustomizableThreadFactory(PREFIX);
-		threads.setDaemon(true);
-		return new ThreadPoolExecutor(0, Integer.MAX_VALUE, 1, TimeUnit.SECONDS, new SynchronousQueue<>(), threads);
+	private final ThreadFactory threads = Thread.ofVirtual().name("stream-", 1).factory();
+
+	WriterThreads() {
 	}
 
 	/**
@@ -43,7 +24,7 @@ public final class WriterThreads {
 	 * @param task the task, which may block
 	 */
 	public void execute(Runnable task) {
-		this.executor.execute(task);
+		this.threads.newThread(task).start();
 	}
 
 }

@@ -116,7 +116,7 @@ final class ClientThreads implements Timer, Executor {
 	/**
 	 * Retries while the process cannot create threads. Otherwise, a call would never
 	 * complete or a lock would not be renewed. The retry cannot be implemented in
-	 * {@link Thread#start()}, because executors do not call that method in Java 25.
+	 * {@link Thread#start()}, because executors do not call that method.
 	 */
 	private static void runWithRetry(Runnable action) {
 		try {

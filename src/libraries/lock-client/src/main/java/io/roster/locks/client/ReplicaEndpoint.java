@@ -116,11 +116,10 @@ final class ReplicaEndpoint {
 	 * submitting thread, so the thread that reads a response also wakes the caller. This
 	 * client is used for nothing else, so if its thread is blocked, calls still reach the
 	 * other replicas, and reach this replica over HTTP.
-	 * <p>
-	 * Set to {@code null} on close, because in Java 17 the thread of an HTTP client ends
-	 * only when the client is no longer referenced.
 	 */
-	private @Nullable HttpClient webSocketClient;
+	private final HttpClient webSocketClient;
+
+	private boolean closed;
 
 	ReplicaEndpoint(URI url, HttpClient webSocketClient, Context context) {
 		this.url = url;
@@ -275,7 +274,7 @@ final class ReplicaEndpoint {
 			}
 		}
 		boolean needsConnection = this.connection.isDone() && !usable;
-		if (needsConnection && this.webSocketClient != null && !isConnectingSuspended()) {
+		if (needsConnection && !this.closed && !isConnectingSuspended()) {
 			this.connection = open(this.webSocketClient.newWebSocketBuilder(), authorization);
 			this.connectionOrTimeout = Timeouts.completeAfter(MAX_CONNECTION_WAIT, this.connection.copy(), null);
 			CompletableFuture<?> unused = this.connection.thenAccept((open) -> announceLocksIfConnected());
@@ -391,7 +390,9 @@ final class ReplicaEndpoint {
 	 * over HTTP.
 	 */
 	synchronized void close() {
-		this.webSocketClient = null;
+		this.closed = true;
+		// Does not wait: the client's thread ends after its connection.
+		this.webSocketClient.shutdown();
 		CompletableFuture<?> unused = this.connection.thenAccept((open) -> {
 			if (open != null) {
 				open.close();

@@ -115,7 +115,7 @@ final class ClientLock implements RosterLock {
 		return this.client.defaults()
 			.withMaxWait(maxWait)
 			.withTtl(ttl)
-			.withOwner(this.client.owner() + "/" + thread.getName() + "#" + thread.getId());
+			.withOwner(this.client.owner() + "/" + thread.getName() + "#" + thread.threadId());
 	}
 
 	private boolean acquire(AcquireOptions options) throws InterruptedException {

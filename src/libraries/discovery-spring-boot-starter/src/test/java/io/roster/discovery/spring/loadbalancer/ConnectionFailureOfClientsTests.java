@@ -2,7 +2,6 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.net.InetSocketAddress;
 import java.net.Socket;
-import java.nio.channels.SocketChannel;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -72,11 +71,10 @@ class ConnectionFailureOfClientsTests {
 
 	@Test
 	void anInterruptedReadIsCancelled() throws Exception {
-		// Without virtual threads, only the socket of a channel reacts to an interrupt.
-		boolean isVirtual = Runtime.version().feature() >= 21;
+		// A plain socket reacts to an interrupt only on a virtual thread.
 		SimpleAsyncTaskExecutor executor = new SimpleAsyncTaskExecutor();
-		executor.setVirtualThreads(isVirtual);
-		try (Peer peer = Peer.silent(); Socket socket = isVirtual ? new Socket() : SocketChannel.open().socket()) {
+		executor.setVirtualThreads(true);
+		try (Peer peer = Peer.silent(); Socket socket = new Socket()) {
 			socket.connect(new InetSocketAddress("127.0.0.1", peer.port()));
 			Future<Throwable> failure = executor.submit(() -> {
 				Thread.currentThread().interrupt();
