@@ -187,3 +187,10 @@ test('only operators see that access is not protected', async () => {
   assert.equal((await loadAs('viewer', { access })).includes('api/v1/access'), false);
   assert.deepEqual(texts(), []);
 });
+
+test('warnings about access that cannot be read are not taken for none', async () => {
+  await loadAs('operator', {});
+  assert.deepEqual(lines(), [[GREY, 'Whether access is protected could not be checked: HTTP 503']]);
+  await loadAs('operator', { access: { findings: [] } });
+  assert.deepEqual(texts(), []);
+});

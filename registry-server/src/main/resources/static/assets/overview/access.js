@@ -6,9 +6,11 @@ import { addMessages, t } from '../i18n.js';
 addMessages({
   en: {
     'attention.open': 'Open access: {detail} {action}',
+    'attention.unchecked': 'Whether access is protected could not be checked: {reason}',
   },
   zh: {
     'attention.open': '访问未受保护：{detail} {action}',
+    'attention.unchecked': '无法检查访问是否受保护：{reason}',
     'attention.open.demo-key': '请替换它在 roster.access.api-keys 中的哈希值。',
     'attention.open.zookeeper-open': '请设置 roster.zookeeper.username 和 ' +
       'roster.zookeeper.password（Helm：ensembleAccess.enabled）。',

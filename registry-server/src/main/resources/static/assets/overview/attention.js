@@ -203,17 +203,22 @@ const KINDS = {
 
 /** The server's warnings about unprotected access, in English. Only operators may read them. */
 let accessWarnings = [];
+/** The error of the last request for these warnings, or null. */
+let accessError = null;
 
 /** Loads the warnings that the stream lacks. Keeps the previous ones if the request fails. */
 export async function loadWarnings() {
   try {
     const { findings } = hasRole('operator') ? await callApi('GET', 'access') : { findings: [] };
     accessWarnings = findings.filter(({ severity }) => severity === 'warning');
-    redraw();
-  } catch {
-    // The state of the connection is shown elsewhere.
+    accessError = null;
+  } catch (error) {
+    accessError = error;
   }
+  redraw();
 }
+
+export const lacksWarnings = () => accessError !== null;
 
 /**
  * Returns all problems, the most urgent first. A problem is {kind, tone, text}, with the href of a
@@ -343,12 +348,17 @@ function accessProblems() {
   if (!hasRole('operator')) {
     return [];
   }
-  return accessWarnings.map((warning) => ({
+  const problems = accessWarnings.map((warning) => ({
     kind: 'open ' + warning.code,
     tone: 'warn',
     text: describeOpenAccess(warning),
     manualPage: 'how-to/secure.md',
   }));
+  if (accessError) {
+    const text = t('attention.unchecked', { reason: accessError.message });
+    problems.push({ kind: 'unchecked', tone: TONES.NOTICE, text });
+  }
+  return problems;
 }
 
 /** Repeats the event of a quorum that was lost within the last hour. */

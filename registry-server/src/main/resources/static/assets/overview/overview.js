@@ -7,7 +7,7 @@ import { redraw } from '../store.js';
 import { link, parseRoute, replaceRoute, withParameter } from '../router.js';
 import * as model from '../model.js';
 import { displayLockName, knowsActivity, liveData } from '../model.js';
-import { findProblems, loadWarnings } from './attention.js';
+import { findProblems, lacksWarnings, loadWarnings } from './attention.js';
 import { renderActivityChart, selectedPeriod } from './lanes.js';
 import { renderCallGraph } from '../calls/calls.js';
 import { isPlanned } from '../services/planned.js';
@@ -108,6 +108,10 @@ let manualUrl = '';
 export function onEvent(event, data) {
   if (event === 'manual') {
     manualUrl = data.url;
+  }
+  const mayHaveRecovered = event === 'services' || event === 'findings';
+  if (mayHaveRecovered && timer !== null && lacksWarnings()) {
+    loadWarnings();
   }
 }
 

@@ -5,8 +5,8 @@ import { addMessages, t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { redraw } from '../store.js';
 import { openDialog, renderReasonField } from '../dialog.js';
-import { endpointOf, toEndpoint } from '../model.js';
-import { callsTo, describeCallers } from '../calls/reports.js';
+import { endpointOf, endpointsOf, toEndpoint } from '../model.js';
+import { callsTo, describeCallers, isSick, joinNames } from '../calls/reports.js';
 import { renderAuthor } from '../shared/author.js';
 import { renderStatusPill } from './instances.js';
 
@@ -41,8 +41,7 @@ addMessages({
     'host.unchangeable': 'Cannot be changed: {count}',
     'host.last': '{count|This service|These services} would have no usable instance left:',
     'host.force': 'I accept that requests to {names} may fail',
-    'host.outdated': 'Nothing was changed, because more services would now lose their last ' +
-      'instance. Check the list above, and confirm again.',
+    'host.ejected': 'Most callers have ejected {places}.',
     'host.failed': '{changed} {changed|instance was|instances were} changed, but {count} could ' +
       'not be changed. You can safely try again.',
     'host.failures': 'Could not be changed: {count}',
@@ -74,7 +73,7 @@ addMessages({
     'host.unchangeable': '{count} 个实例无法变更',
     'host.last': '以下服务将没有任何可用实例：',
     'host.force': '我已知晓对 {names} 的请求可能失败',
-    'host.outdated': '未做更改：现在有更多服务会失去最后一个实例。请检查上面的列表后再次确认。',
+    'host.ejected': '多数调用方已剔除 {places}。',
     'host.failed': '已变更 {changed} 个实例，另有 {count} 个变更失败。可以放心重试。',
     'host.failures': '{count} 个实例变更失败',
   },
@@ -100,6 +99,7 @@ export function askHostChange(host, key) {
     content: () => renderContent(change),
     canConfirm: () => change.result !== null && linesOf(change.result).some(needsChange),
     action: ({ reason, force }) => apply(change, reason, force !== undefined),
+    reload: () => loadPreview(change),
   });
 }
 
@@ -113,12 +113,14 @@ function withOutcome(result, outcome) {
   return linesOf(result).filter((each) => each.outcome === outcome);
 }
 
-function send({ host, key, outOfService }, { force, ...fields }) {
+function send({ host, key, outOfService }, { force, fingerprint, ...fields }) {
+  const condition = fingerprint ? apiPath`?fingerprint=${fingerprint}` : '';
   if (key === 'up') {
-    return callApi('POST', apiPath`hosts/${host}/undrain`, { body: { ...fields, outOfService } });
+    const body = { ...fields, outOfService };
+    return callApi('POST', apiPath`hosts/${host}/undrain` + condition, { body });
   }
   const body = { ...fields, outOfService, force };
-  return callApi('POST', apiPath`hosts/${host}/drain`, { body });
+  return callApi('POST', apiPath`hosts/${host}/drain` + condition, { body });
 }
 
 /** Without force, the server would refuse to preview the loss of a last instance. */
@@ -139,38 +141,23 @@ async function loadPreview(change) {
 }
 
 async function apply(change, reason, force) {
-  if (force) {
-    await checkAcceptedLosses(change);
-  }
-  try {
-    change.result = await send(change, { reason, force });
-  } catch (error) {
-    if (error.problem?.type !== 'urn:roster:problem:last-instances') {
-      throw error;
-    }
-    await loadPreview(change);
-    throw new Error(t('host.outdated'), { cause: error });
-  }
-  const count = withOutcome(change.result, 'FAILED').length;
+  change.failure = null;
+  const result = await send(change, { reason, force, fingerprint: change.result.fingerprint });
+  const count = withOutcome(result, 'FAILED').length;
   if (count > 0) {
-    const changed = withOutcome(change.result, 'CHANGED').length;
-    throw new Error(t('host.failed', { changed, count }));
-  }
-}
-
-/** Force covers all services, but the operator has accepted only those in the preview. */
-async function checkAcceptedLosses(change) {
-  const accepted = change.result.lastOf;
-  change.result = await requestPreview(change);
-  if (change.result.lastOf.some((service) => !accepted.includes(service))) {
-    throw new Error(t('host.outdated'));
+    change.failure = result;
+    loadPreview(change);
+    throw new Error(t('host.failed', { changed: withOutcome(result, 'CHANGED').length, count }));
   }
 }
 
 function renderContent(change) {
   const isUndrain = change.key === 'up';
   return html`${isUndrain ? renderOutOfServiceSwitch(change) : nothing}
-    <div class="host-preview" aria-live="polite">${renderResult(change)}</div>
+    <div class="host-preview" aria-live="polite">
+      ${change.failure ? renderGroup('host.failures', change.failure, 'FAILED') : nothing}
+      ${renderResult(change)}
+    </div>
     ${renderReasonField(!isUndrain)}`;
 }
 
@@ -195,15 +182,19 @@ function renderResult(change) {
   if (!result) {
     return html`<p class="soft reading">${t('host.checking')}</p>`;
   }
-  if (!result.dryRun) {
-    return html`${renderLastInstances(result)}${renderGroup('host.failures', result, 'FAILED')}`;
-  }
   const nothingNote = html`<p class="note">${t('host.nothing')}</p>`;
   return html`${renderLastInstances(result)} ${renderDifferentReasons(result)}
   ${linesOf(result).some(needsChange) ? nothing : nothingNote}
-  ${renderGroup('host.unchangeable', result, 'FAILED')}
+  ${change.failure ? nothing : renderGroup('host.unchangeable', result, 'FAILED')}
   ${renderGroup(`host.${key}.changed`, result, 'CHANGED')}
   ${renderGroup('host.unchanged', result, 'UNCHANGED')}`;
+}
+
+function describeEjected(service) {
+  const places = endpointsOf(service)
+    .map(({ place }) => place)
+    .filter((place) => isSick(service, place));
+  return places.length > 0 ? t('host.ejected', { places: joinNames(places) }) : nothing;
 }
 
 function renderLastInstances({ lastOf }) {
@@ -212,7 +203,9 @@ function renderLastInstances({ lastOf }) {
   }
   const renderService = (service) => {
     const callers = callsTo(service).length > 0 ? describeCallers(service) : nothing;
-    return html`<li><strong>${service}</strong> <small>${callers}</small></li>`;
+    return html`<li>
+      <strong>${service}</strong> <small>${describeEjected(service)} ${callers}</small>
+    </li>`;
   };
   const renderForceBox = (names) =>
     html`<label>

@@ -7,6 +7,7 @@ import { redraw } from '../store.js';
 import { link } from '../router.js';
 import { hasRole } from '../session.js';
 import { liveData } from '../model.js';
+import { renderPending } from '../shared/pending.js';
 import { renderDetailsSwitch } from './filters.js';
 import { askHostChange } from './host-drain.js';
 import { renderHostHistory } from './host-history.js';
@@ -95,10 +96,10 @@ export function view({ parts: [host], query }) {
 }
 
 function renderListPage(query) {
-  const reading = html`<p class="empty reading">${t('host.reading')}</p>`;
   const answer = page?.answer;
   return html`<h1>${t('host.all')}</h1>
-    ${renderError()} ${answer ? renderHostList(answer.hosts, query, answer.departures) : reading}`;
+    ${renderRequestState(t('host.reading'))}
+    ${answer ? renderHostList(answer.hosts, query, answer.departures) : nothing}`;
 }
 
 function renderHostPage(host, query) {
@@ -112,15 +113,16 @@ function renderHostPage(host, query) {
       <h1>${t('host.name', { host })}</h1>
       ${hasButtons ? renderButtons(host, rows, absentCount) : nothing}
     </div>
-    ${renderError()} ${renderInstances(host, rows, query)}
+    ${renderInstances(host, rows, query)} ${renderRequestState(t('activity.reading'))}
     ${history && liveData.loaded ? renderHostHistory(history, instances) : nothing}`;
 }
 
-function renderError() {
+/** Says that the page's request has no answer yet, or why it has failed. */
+function renderRequestState(readingText) {
   if (!page?.error) {
-    return nothing;
+    return page?.answer ? nothing : html`<p class="empty reading">${readingText}</p>`;
   }
-  const text = t('host.unread', { reason: page.error.message });
+  const text = t(page.answer ? 'host.unread' : 'pending.failed', { reason: page.error.message });
   return html`<p class="note warn" role="status">${text}</p>`;
 }
 
@@ -138,7 +140,7 @@ function renderButtons(host, rows, absentCount) {
 
 function renderInstances(host, rows, query) {
   if (!liveData.loaded) {
-    return html`<p class="empty reading">${t('services.loading')}</p>`;
+    return renderPending(t('services.loading'), 'empty');
   }
   if (rows.length === 0) {
     return html`<p class="card empty">

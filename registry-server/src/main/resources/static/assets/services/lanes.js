@@ -1,4 +1,5 @@
-// The lanes of a service, each with the header that selects it and its share of the requests.
+// The lanes of a service, or all lanes with a share, each with the header that selects it and
+// its share of the requests.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
@@ -7,6 +8,7 @@ import { link } from '../router.js';
 import { openDialog, renderReasonField } from '../dialog.js';
 import { hasRole } from '../session.js';
 import { liveData, lanesByService, endpointsOf } from '../model.js';
+import { containsWords } from './search.js';
 
 addMessages({
   en: {
@@ -20,6 +22,9 @@ addMessages({
     'lane.text': 'Gateways send this percentage of their requests into the lane. It applies to ' +
       'all services in the lane. With 0, only requests with the header reach the lane.',
     'lane.percent': 'Percent',
+    'lane.now': 'The share is now {percent}%.',
+    'lane.shared': 'Lanes with a share',
+    'lane.empty': 'no instance',
   },
   zh: {
     'lane.all': '泳道',
@@ -32,6 +37,9 @@ addMessages({
     'lane.text': '网关会把这一比例的请求送入该泳道，对泳道中的所有服务生效。' +
       '设为 0 后，只有带该请求头的请求会进入泳道。',
     'lane.percent': '百分比',
+    'lane.now': '当前比例为 {percent}%。',
+    'lane.shared': '有流量比例的泳道',
+    'lane.empty': '没有实例',
   },
 });
 
@@ -55,11 +63,27 @@ export function shareActivity(service) {
 
 export function renderLaneCard(service) {
   const lanes = lanesByService().get(service) ?? [];
+  return renderCard(t('lane.all'), lanes.map(({ name, lane }) => ({ lane, names: [name] })));
+}
+
+/** Renders the lanes that have a share and match the words, also those without an instance. */
+export function renderSharedLanes(words) {
+  const running = Map.groupBy([...lanesByService().values()].flat(), ({ lane }) =>
+    lane.toLowerCase(),
+  );
+  const lanes = [...liveData.shares.keys()]
+    .sort()
+    .map((lane) => ({ lane, names: (running.get(lane) ?? []).map(({ name }) => name) }))
+    .filter(({ lane, names }) => containsWords(['@' + lane, ...names], words));
+  return renderCard(t('lane.shared'), lanes);
+}
+
+function renderCard(heading, lanes) {
   if (lanes.length === 0) {
     return nothing;
   }
   return html`<section class="card" aria-labelledby="lanes">
-    <h2 id="lanes">${t('lane.all')}</h2>
+    <h2 id="lanes">${heading}</h2>
     <div class="scroll" tabindex="0" role="group" aria-labelledby="lanes">
       <table class="stack">
         <thead>
@@ -78,13 +102,14 @@ export function renderLaneCard(service) {
   </section>`;
 }
 
-function renderRow({ name, lane }) {
-  const endpoints = endpointsOf(name);
+function renderRow({ lane, names }) {
+  const endpoints = names.flatMap((name) => endpointsOf(name));
   const up = endpoints.filter((endpoint) => endpoint.up).length;
+  const href = names.length > 1 ? link('services', [], { q: '@' + lane }) : link('services', names);
   return html`<tr data-lane=${lane}>
-    <th scope="row"><a href=${link('services', [name])}>${lane}</a></th>
+    <th scope="row">${names.length > 0 ? html`<a href=${href}>${lane}</a>` : lane}</th>
     <td data-label=${t('services.instances')}>
-      ${t('services.up', { up, all: endpoints.length })}
+      ${names.length > 0 ? t('services.up', { up, all: endpoints.length }) : t('lane.empty')}
     </td>
     <td data-label=${t('lane.header')}><code class="whole">baggage: lane=${lane}</code></td>
     <td data-label=${t('lane.share')}>${shareOf(lane)}% ${renderShareButton(lane)}</td>
@@ -99,17 +124,24 @@ function renderShareButton(lane) {
 }
 
 function askShare(lane) {
+  let shown = shareOf(lane);
+  const fields = renderShareFields(shown);
   openDialog({
     title: t('lane.title', { lane }),
     text: t('lane.text'),
     confirm: t('lane.do'),
-    content: renderShareFields(lane),
+    content: () => html`<p>${t('lane.now', { percent: shown })}</p>${fields}`,
     action: ({ percent, reason }) =>
-      callApi('PUT', apiPath`lanes/${lane}/share`, { body: { percent: Number(percent), reason } }),
+      callApi('PUT', apiPath`lanes/${lane}/share?ifPercent=${shown}`, {
+        body: { percent: Number(percent), reason },
+      }),
+    reload: ({ problem }) => {
+      shown = problem.percent;
+    },
   });
 }
 
-function renderShareFields(lane) {
+function renderShareFields(percent) {
   return html`<label>
       ${t('lane.percent')}
       <input
@@ -119,7 +151,7 @@ function renderShareFields(lane) {
         max="100"
         step="0.01"
         required
-        .value=${String(shareOf(lane))}
+        .value=${String(percent)}
       /> </label
     >${renderReasonField(false)}`;
 }

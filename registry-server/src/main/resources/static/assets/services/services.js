@@ -16,7 +16,7 @@ import {
 import { renderSparkline } from './curve.js';
 import { renderDepartures, renderDeparturesOr, searchDepartures } from './departures.js';
 import { renderInstanceTable } from './instances.js';
-import { renderLanePills } from './lanes.js';
+import { renderLanePills, renderSharedLanes } from './lanes.js';
 import { renderMoreButton, resetRowLimit, rowLimit } from './more.js';
 import { renderReservePills } from './reserve.js';
 import { containsWords, prepareSearch, rowsOf, searchInstances, wordsOf } from './search.js';
@@ -153,7 +153,8 @@ function renderServiceList(searchText) {
       </label>
       <p class="soft" role="status">${content.summary}</p>
       ${content.body}
-    </div>`;
+    </div>
+    ${renderSharedLanes(wordsOf(text))}`;
 }
 
 function renderAll(services) {

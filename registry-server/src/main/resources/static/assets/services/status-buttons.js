@@ -4,7 +4,7 @@ import { html } from '../lib.js';
 import { t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
 import { openDialog, renderReasonField } from '../dialog.js';
-import { endpointsOf, parseLaneName } from '../model.js';
+import { endpointsOf, parseLaneName, toEndpoint } from '../model.js';
 import { describeCallers, isSick } from '../calls/reports.js';
 import { statusAuthor, takenOutBy } from '../shared/author.js';
 import '../shared/service-messages.js';
@@ -27,68 +27,82 @@ function isSet(instance, status) {
   return instance?.status === status && (status === 'UP' || statusAuthor(instance) !== null);
 }
 
-/**
- * Returns an array with a warning if no other working instance would stay up, and otherwise an
- * empty array.
- */
-function lastInstanceWarnings(name, place) {
-  const others = endpointsOf(name).filter((endpoint) => endpoint.up && endpoint.place !== place);
-  if (!others.every((endpoint) => isSick(name, endpoint.place))) {
-    return [];
-  }
-  const key = others.length === 0 ? 'last.warning' : 'last.sick';
-  return [t(key, { name }) + ' ' + describeCallers(name)];
+/** Returns the other endpoints that are up. Normal instances can take the requests of a lane. */
+function replacementsOf(name, place) {
+  const service = parseLaneName(name)?.service;
+  const others = endpointsOf(name).filter((endpoint) => endpoint.place !== place);
+  return [...others, ...(service ? endpointsOf(service) : [])].filter(({ up }) => up);
+}
+
+const isEjected = ({ instance, place }) => isSick(instance.name, place);
+
+/** Returns what the dialog says about an endpoint: {instance, isDone, author, lastWarning}. */
+function describeState(name, endpoint, status, isLast) {
+  const { instance, place } = endpoint;
+  const key = replacementsOf(name, place).some(isEjected) ? 'last.sick' : 'last.warning';
+  return {
+    instance,
+    isDone: isSet(instance, status),
+    author: takenOutBy(endpoint),
+    lastWarning: isLast ? t(key, { name }) + ' ' + describeCallers(name) : null,
+  };
+}
+
+function conditionsOf({ instance, lastWarning }) {
+  const setAt = instance?.statusSetting?.at;
+  return new URLSearchParams({
+    ifStatus: instance?.status ?? 'UP',
+    ...(setAt && { ifSetAt: setAt }),
+    unlessLast: lastWarning === null,
+  });
+}
+
+function renderWarnings(place, status, { isDone, author, lastWarning }) {
+  const warnings = [
+    isDone && t('instance.already', { place, status: t('status.' + status) }),
+    author && t('attention.out', { name: place, ...author }),
+    lastWarning,
+  ];
+  return warnings.filter(Boolean).map((warning) => html`<p class="note warn">${warning}</p>`);
 }
 
 /**
- * Asks for confirmation, and then sets the status of an instance. The instance may be changed or
- * restarted while the dialog is open, so the action applies to the instance that is at the address
- * on confirmation.
+ * Asks for confirmation, and then sets the status of an instance. The instance may be restarted
+ * while the dialog is open, so the action applies to the instance that is at the address on
+ * confirmation, if that is in the state that the dialog has shown.
  */
-function askStatus(name, { place, instance: selected }, key, status) {
-  const currentEntry = () => {
-    const here = endpointsOf(name).filter((endpoint) => endpoint.place === place);
-    return here.find(({ instance }) => instance?.id === selected?.id) ?? here[0] ?? {};
-  };
-  const notRegisteredError = () => new Error(t('instance.away', { place }));
-  const renderWarnings = () => {
-    const entry = currentEntry();
-    const author = takenOutBy(entry);
-    const warnings = [];
-    if (author) {
-      warnings.push(t('attention.out', { name: place, ...author }));
-    }
-    if (status !== 'UP' && !parseLaneName(name) && entry.up) {
-      warnings.push(...lastInstanceWarnings(name, place));
-    }
-    return warnings.map((warning) => html`<p class="note warn">${warning}</p>`);
-  };
+function askStatus(name, endpoint, key, status) {
+  const { place } = endpoint;
+  const isLast = status !== 'UP' && endpoint.up && replacementsOf(name, place).every(isEjected);
+  let shown = describeState(name, endpoint, status, isLast);
   openDialog({
     title: t(key + '.title', { place }),
     text: t(key + '.text'),
     confirm: t(key + '.do'),
     danger: status !== 'UP',
-    content: () => html`${renderWarnings()}${renderReasonField(status !== 'UP')}`,
-    action: async ({ reason }) => {
-      const { registered, instance } = currentEntry();
-      if (!registered) {
-        throw notRegisteredError();
-      }
-      if (isSet(instance, status)) {
-        throw new Error(t('instance.already', { place, status: t('status.' + status) }));
-      }
-      try {
-        await callApi('PATCH', apiPath`services/${name}/instances/${instance.id}`, {
-          body: { status, reason },
-        });
-      } catch (error) {
-        if (error.status === 404) {
-          throw notRegisteredError();
-        }
-        throw error;
-      }
+    content: () =>
+      html`${renderWarnings(place, status, shown)}${renderReasonField(status !== 'UP')}`,
+    canConfirm: () => !shown.isDone,
+    action: ({ reason }) => send(name, place, shown, { status, reason }),
+    reload: ({ problem }) => {
+      shown = describeState(name, toEndpoint(problem.current), status, problem.last);
     },
   });
+}
+
+async function send(name, place, shown, body) {
+  const here = endpointsOf(name).filter((endpoint) => endpoint.place === place);
+  const current = here.find(({ instance }) => instance?.id === shown.instance?.id) ?? here[0];
+  const notRegisteredError = () => new Error(t('instance.away', { place }));
+  if (!current?.registered) {
+    throw notRegisteredError();
+  }
+  const path = apiPath`services/${name}/instances/${current.instance.id}`;
+  try {
+    await callApi('PATCH', path + '?' + conditionsOf(shown), { body });
+  } catch (error) {
+    throw error.status === 404 ? notRegisteredError() : error;
+  }
 }
 
 /**

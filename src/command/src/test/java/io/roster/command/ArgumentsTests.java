@@ -43,7 +43,7 @@ class ArgumentsTests {
 			drain bikesvc --host a               | either SERVICE and INSTANCE, or --host
 			undrain bikesvc a --host a           | either SERVICE and INSTANCE, or --host
 			drain bikesvc a --dry-run            | --dry-run works only with --host
-			drain bikesvc a --force              | --force works only with --host
+			drain bikesvc a --fingerprint p      | --fingerprint works only with --host
 			undrain bikesvc a --dry-run          | --dry-run works only with --host
 			undrain bikesvc a --out-of-service   | --out-of-service works only with --host
 			events maps --host a                 | either NAME or --host

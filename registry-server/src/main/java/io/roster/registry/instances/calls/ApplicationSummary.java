@@ -93,7 +93,7 @@ final class ApplicationSummary {
 				|| this.calls.values().stream().anyMatch((sum) -> sum.failed().percent() > 0);
 	}
 
-	private static String formatAddress(Instance instance) {
+	static String formatAddress(Instance instance) {
 		String host = String.valueOf(instance.address());
 		if (host.contains(":")) {
 			host = "[" + host + "]";

@@ -4,13 +4,17 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
+import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.shared.problem.Problem;
 import io.roster.registry.shared.reports.ReportChanges;
@@ -80,13 +84,40 @@ public class Calls {
 	public CallsView getView(@Nullable String service) {
 		if (this.view == null) {
 			refresh();
-			Problem.requireLoaded(this.view != null, this.mirror::refusal);
 		}
-		CallsView all = Objects.requireNonNull(this.view).obtain();
+		CallsView all = loadedView();
 		if (service == null) {
 			return all.truncateLists();
 		}
 		return all.filterByService(service).truncateLists();
+	}
+
+	/**
+	 * Returns a test for the instances that most callers have ejected, by the latest
+	 * reports. Fails with status 503 if the data has not been loaded from ZooKeeper.
+	 */
+	public Predicate<Instance> findSickInstances() {
+		refresh();
+		Set<CallReport.Target> sick = loadedView().ejections()
+			.stream()
+			.filter(CallsView.EjectionView::sick)
+			.map((ejection) -> new CallReport.Target(ejection.service(), ejection.address()))
+			.collect(Collectors.toSet());
+		return (instance) -> sick
+			.contains(new CallReport.Target(instance.name(), ApplicationSummary.formatAddress(instance)));
+	}
+
+	private CallsView loadedView() {
+		Problem.requireLoaded(this.view != null, this.mirror::refusal);
+		return Objects.requireNonNull(this.view).obtain();
+	}
+
+	/**
+	 * Returns a future that completes when the reports that ZooKeeper has announced so
+	 * far have been read.
+	 */
+	public CompletableFuture<?> caughtUp() {
+		return this.mirror.caughtUp();
 	}
 
 	/**

@@ -3,6 +3,7 @@ package io.roster.registry.instances.edits;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -17,6 +18,7 @@ import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -28,6 +30,7 @@ import org.springframework.web.bind.annotation.PatchMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -43,12 +46,16 @@ class InstanceController {
 
 	private final OperatorEdits edits;
 
+	private final DrainTurns turns;
+
+	private final LastInstances lastInstances;
+
 	/**
 	 * Changes the status or the metadata of an instance, adds an entry to the change log,
 	 * and returns the changed instance. Responds with 400 for an empty, invalid or
 	 * oversized patch, 404 for an instance that is missing or suspect (still listed
-	 * although its znode is gone), 409 for a format that cannot be edited, and 503 if the
-	 * data has not been loaded yet.
+	 * although its znode is gone), 409 for a format that cannot be edited, 412 if a
+	 * condition does not hold, and 503 if the data has not been loaded yet.
 	 */
 	@Operation(summary = "Change the status or the metadata of an instance",
 			description = "Callers send new requests only to instances with the status UP. The status stays "
@@ -61,19 +68,77 @@ class InstanceController {
 	@ApiResponse(responseCode = "404", description = "The instance does not exist.")
 	@ApiResponse(responseCode = "409",
 			description = "The instance was registered by another program, in a format without a status.")
+	@ApiResponse(responseCode = "412",
+			description = "A condition of the query does not hold: `ifStatus`, `ifSetAt` or `unlessLast`. `current` has the instance, "
+					+ "and `last` says whether the change would take the last usable instance.")
 	@PatchMapping
 	CompletableFuture<InstanceView> patch(@PathVariable String name, @PathVariable String id,
-			@RequestBody InstancePatch body, HttpServletRequest request) {
+			@RequestBody InstancePatch body,
+			@Parameter(description = "Change nothing unless the instance has this status.") @RequestParam(
+					required = false) @Nullable InstanceStatus ifStatus,
+			@Parameter(description = "Change nothing unless `statusSetting.at` is this time.") @RequestParam(
+					required = false) @Nullable Instant ifSetAt,
+			@Parameter(
+					description = "Change nothing if the service would lose its last usable instance. An instance that most callers have ejected is not usable.") @RequestParam(
+							defaultValue = "false") boolean unlessLast,
+			HttpServletRequest request) throws Exception {
 		Author author = Author.of(request, body.reason());
 		InstanceEdit edit = body.toEdit(author);
+		if (ifStatus == null && ifSetAt == null && !unlessLast) {
+			return this.edits.edit(find(name, id), edit, author).thenApply(InstanceView::of);
+		}
+		Conditions conditions = new Conditions(ifStatus, ifSetAt, unlessLast);
+		return this.turns.inTurn(() -> {
+			this.turns.catchUp();
+			Instance instance = find(name, id);
+			conditions.check(instance, takesLastInstance(instance, edit));
+			CompletableFuture<Instance> edited = this.edits.edit(instance, edit, author);
+			// The turn lasts until the write has ended, with whatever result.
+			edited.exceptionally((failure) -> instance).join();
+			return edited.thenApply(InstanceView::of);
+		});
+	}
+
+	private boolean takesLastInstance(Instance instance, InstanceEdit edit) {
+		boolean stopsRequests = edit.status() != null && edit.status() != InstanceStatus.UP;
+		return stopsRequests && !this.lastInstances.servicesOf(List.of(instance), (other) -> true).isEmpty();
+	}
+
+	private Instance find(String name, String id) {
 		ServiceList list = this.directory.instances(name);
 		Problem.requireLoaded(list.loaded(), this.directory::refusal);
-		Instance instance = list.instances()
+		return list.instances()
 			.stream()
 			.filter((each) -> each.id().equals(id) && !each.suspect())
 			.findFirst()
 			.orElseThrow(() -> OperatorEdits.noSuchInstance(name, id));
-		return this.edits.edit(instance, edit, author).thenApply(InstanceView::of);
+	}
+
+	private record Conditions(@Nullable InstanceStatus status, @Nullable Instant setAt, boolean unlessLast) {
+
+		void check(Instance instance, boolean isLast) {
+			String violation = findViolation(instance, isLast);
+			if (violation != null) {
+				throw Problem.INSTANCES_CHANGED.exception(violation)
+					.with("current", InstanceView.of(instance))
+					.with("last", isLast);
+			}
+		}
+
+		private @Nullable String findViolation(Instance instance, boolean isLast) {
+			if (this.status != null && this.status != instance.status()) {
+				return "The instance is %s, and not %s.".formatted(instance.status(), this.status);
+			}
+			StatusSetting setting = StatusSetting.of(instance);
+			if (this.setAt != null && (setting == null || !this.setAt.equals(setting.at()))) {
+				return "The status of the instance is not the one that was set at %s.".formatted(this.setAt);
+			}
+			if (this.unlessLast && isLast) {
+				return "It is the last usable instance of %s.".formatted(instance.name());
+			}
+			return null;
+		}
+
 	}
 
 	/**

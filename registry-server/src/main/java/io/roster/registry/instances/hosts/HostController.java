@@ -15,6 +15,7 @@ import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.HostChangeId;
 import io.swagger.v3.oas.annotations.Operation;
+import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
@@ -28,6 +29,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -43,6 +45,8 @@ import org.springframework.web.bind.annotation.RestController;
 class HostController {
 
 	private static final int MAX_EVENTS = 1000;
+
+	private static final String FINGERPRINT = "Change nothing unless a dry run still has this fingerprint.";
 
 	private final Directory directory;
 
@@ -96,31 +100,42 @@ class HostController {
 
 	@Operation(summary = "Drain a host",
 			description = "Changes the instances that are UP. Look for the outcome FAILED in the answer. Drains of "
-					+ "hosts take turns, so two of them cannot take the last instances of a service together.")
+					+ "hosts take turns, so two of them cannot take the last instances of a service together. "
+					+ "An instance that most callers have ejected is not usable.")
 	@ApiResponse(responseCode = "404", description = "The host has no instances to drain.")
 	@ApiResponse(responseCode = "409", description = "The services in `services` would have no usable instance left.")
+	@ApiResponse(responseCode = "412",
+			description = "The changes are not those of the dry run whose `fingerprint` is in the query.")
 	@PostMapping("/{host}/drain")
-	HostChangeView drain(@PathVariable String host, @RequestBody DrainBody body, HttpServletRequest request)
-			throws Exception {
+	HostChangeView drain(@PathVariable String host, @RequestBody DrainBody body,
+			@Parameter(description = FINGERPRINT, example = "0cc175b9-c0f1-36a8-b1c3-99e269772661") @RequestParam(
+					required = false) @Nullable String fingerprint,
+			HttpServletRequest request) throws Exception {
 		InstanceStatus status = isSet(body.outOfService()) ? InstanceStatus.OUT_OF_SERVICE : InstanceStatus.DRAINING;
-		Change change = createChange(host, status, body.reason(), isSet(body.dryRun()), request);
+		Change change = createChange(host, status, body.reason(), isSet(body.dryRun()), fingerprint, request);
 		return this.drains.drain(change, isSet(body.force()));
 	}
 
 	@Operation(summary = "Put a host back into service",
 			description = "Changes the instances that an operator has drained, also the absent ones.")
 	@ApiResponse(responseCode = "404", description = "The host has neither registered nor absent instances.")
+	@ApiResponse(responseCode = "412",
+			description = "The changes are not those of the dry run whose `fingerprint` is in the query.")
 	@PostMapping("/{host}/undrain")
-	HostChangeView undrain(@PathVariable String host, @RequestBody UndrainBody body, HttpServletRequest request)
-			throws KeeperException, InterruptedException {
-		Change change = createChange(host, InstanceStatus.UP, body.reason(), isSet(body.dryRun()), request);
+	HostChangeView undrain(@PathVariable String host, @RequestBody UndrainBody body,
+			@Parameter(description = FINGERPRINT, example = "0cc175b9-c0f1-36a8-b1c3-99e269772661") @RequestParam(
+					required = false) @Nullable String fingerprint,
+			HttpServletRequest request) throws KeeperException, InterruptedException {
+		Change change = createChange(host, InstanceStatus.UP, body.reason(), isSet(body.dryRun()), fingerprint,
+				request);
 		return this.drains.undrain(change, isSet(body.outOfService()));
 	}
 
 	private static Change createChange(String host, InstanceStatus status, @Nullable String reason, boolean dryRun,
-			HttpServletRequest request) {
+			@Nullable String fingerprint, HttpServletRequest request) {
 		request.setAttribute(AuditLog.DRY_RUN, dryRun);
-		return new Change(new Host(host), status, Author.of(request, reason), dryRun, HostChangeId.create());
+		return new Change(new Host(host), status, Author.of(request, reason), dryRun, fingerprint,
+				HostChangeId.create());
 	}
 
 	private static boolean isSet(@Nullable Boolean option) {

@@ -1,6 +1,5 @@
 package io.roster.registry.instances.hosts;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -8,25 +7,23 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-import io.roster.coordination.Coordination;
-import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
-import io.roster.discovery.directory.Directory;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
+import io.roster.registry.instances.edits.DrainTurns;
+import io.roster.registry.instances.edits.LastInstances;
 import io.roster.registry.instances.edits.OperatorEdits;
 import io.roster.registry.instances.hosts.HostChangeView.AbsentLine;
 import io.roster.registry.instances.hosts.HostChangeView.Line;
 import io.roster.registry.instances.hosts.HostChangeView.Outcome;
 import io.roster.registry.instances.registration.AbsentInstance;
-import io.roster.registry.instances.registration.ClientStates;
-import io.roster.registry.shared.BoundedCall;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.HostChangeId;
 import io.roster.registry.shared.problem.Problem;
 import lombok.RequiredArgsConstructor;
 import org.apache.zookeeper.KeeperException;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
@@ -38,13 +35,7 @@ import org.springframework.stereotype.Component;
 @RequiredArgsConstructor
 class HostDrains {
 
-	private static final Duration CATCH_UP_TIMEOUT = Duration.ofSeconds(5);
-
 	private static final int MAX_WRITES_IN_FLIGHT = 100;
-
-	private final Coordination coordination;
-
-	private final Directory directory;
 
 	private final OperatorEdits edits;
 
@@ -52,7 +43,7 @@ class HostDrains {
 
 	private final Hosts hosts;
 
-	private final ClientStates clientStates;
+	private final LastInstances lastInstances;
 
 	/**
 	 * Gives the wanted status to the instances that are {@code UP}.
@@ -64,15 +55,18 @@ class HostDrains {
 
 	private HostChangeView checkAndDrain(Change change, boolean force) throws KeeperException, InterruptedException {
 		HostSurvey survey = survey(change.host()).requireInstances();
-		List<String> dependent = survey.dependentServices();
+		List<String> dependent = this.lastInstances.servicesOf(survey.instances(), (other) -> !Host.isCopy(other));
+		Predicate<Instance> isUp = (instance) -> instance.status() == InstanceStatus.UP;
+		HostPreview preview = new HostPreview(change.status(), dependent,
+				survey.instances().stream().filter(isUp).toList(), List.of());
+		preview.requireSameAs(change.fingerprint());
 		if (!dependent.isEmpty() && !force) {
 			throw Problem.LAST_INSTANCES
 				.exception("%s has the last usable instances of %s.".formatted(change.host().name(),
 						String.join(", ", dependent)))
 				.with("services", dependent);
 		}
-		List<Line> lines = apply(change, survey, (instance) -> instance.status() == InstanceStatus.UP);
-		return change.toView(dependent, lines, List.of());
+		return change.toView(preview, apply(change, survey, isUp), List.of());
 	}
 
 	/**
@@ -87,25 +81,20 @@ class HostDrains {
 			survey.requireInstances();
 		}
 		Predicate<InstanceStatus> isMeant = (status) -> alsoOutOfService || status == InstanceStatus.DRAINING;
+		Predicate<Instance> isTakenOut = (instance) -> this.edits.hasOperatorStatus(instance)
+				&& isMeant.test(instance.status());
+		HostPreview preview = new HostPreview(change.status(), List.of(),
+				survey.instances().stream().filter(isTakenOut).toList(),
+				survey.absent().stream().filter((instance) -> isMeant.test(instance.status())).toList());
+		preview.requireSameAs(change.fingerprint());
 		// Absent instances come first, because their programs may be starting right now.
 		List<AbsentLine> absent = applyToAll(survey.absent(),
 				(instance) -> removeStatus(change, instance, isMeant.test(instance.status())));
-		List<Line> lines = apply(change, survey,
-				(instance) -> this.edits.hasOperatorStatus(instance) && isMeant.test(instance.status()));
-		return change.toView(List.of(), lines, absent);
+		return change.toView(preview, apply(change, survey, isTakenOut), absent);
 	}
 
-	/** The directory must include what was just drained at another replica. */
 	private HostSurvey survey(Host host) throws KeeperException, InterruptedException {
-		BoundedCall.await(Znodes.of(this.coordination).sync().thenCompose((synced) -> {
-			synced.requireSuccess();
-			return CompletableFuture.allOf(this.directory.caughtUp(), this.clientStates.caughtUp());
-		}), CATCH_UP_TIMEOUT);
-		if (this.directory.stale()) {
-			throw new ProblemException(
-					Problem.ENSEMBLE_UNREACHABLE.because("The instances are not current; nothing was changed."), 1);
-		}
-		Problem.requireLoaded(this.clientStates.loaded(), () -> null);
+		this.turns.catchUp();
 		return this.hosts.survey(host);
 	}
 
@@ -173,11 +162,15 @@ class HostDrains {
 
 	/**
 	 * A request to change the instances of a host.
+	 *
+	 * @param fingerprint the fingerprint of the dry run that must still apply, if any
 	 */
-	record Change(Host host, InstanceStatus status, Author author, boolean dryRun, HostChangeId id) {
+	record Change(Host host, InstanceStatus status, Author author, boolean dryRun, @Nullable String fingerprint,
+			HostChangeId id) {
 
-		HostChangeView toView(List<String> lastOf, List<Line> lines, List<AbsentLine> absent) {
-			return new HostChangeView(this.host.name(), this.dryRun, this.status, lastOf, lines, absent);
+		HostChangeView toView(HostPreview planned, List<Line> lines, List<AbsentLine> absent) {
+			return new HostChangeView(this.host.name(), this.dryRun, planned.fingerprint(), this.status,
+					planned.lastOf(), lines, absent);
 		}
 
 	}

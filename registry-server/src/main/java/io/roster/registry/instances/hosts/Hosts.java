@@ -9,12 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
-import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.catalog.ServiceCache;
 import io.roster.registry.instances.edits.OperatorEdits;
 import io.roster.registry.instances.history.HistoryEvent;
@@ -59,16 +57,9 @@ class Hosts {
 	/** Searches all services for the instances of a host. */
 	HostSurvey survey(Host host) {
 		List<Instance> instances = new ArrayList<>();
-		Set<String> services = new HashSet<>();
 		for (ServiceCatalog.Entry service : loadedServices()) {
-			if (instances.addAll(hostsOf(service.name()).on(host))) {
-				services.add(service.name());
-				services.add(Lanes.serviceOf(service.name()));
-			}
+			instances.addAll(hostsOf(service.name()).on(host));
 		}
-		Set<String> servedElsewhere = services.stream()
-			.filter((service) -> hostsOf(service).isServedBeside(host))
-			.collect(Collectors.toSet());
 		instances.sort(Comparator.comparing(Instance::name)
 			.thenComparing(Instance::port, Comparator.nullsFirst(Comparator.naturalOrder())));
 		List<AbsentInstance> absent = this.absentInstances.all()
@@ -76,7 +67,7 @@ class Hosts {
 			.filter((instance) -> host.has(instance.address()) || host.has(instance.ipAddress()))
 			.sorted(Comparator.comparing(AbsentInstance::name).thenComparingInt(AbsentInstance::port))
 			.toList();
-		return new HostSurvey(host, instances, absent, servedElsewhere);
+		return new HostSurvey(host, instances, absent);
 	}
 
 	private ServiceHosts hostsOf(String service) {

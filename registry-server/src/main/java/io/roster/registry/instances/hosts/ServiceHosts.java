@@ -61,13 +61,4 @@ final class ServiceHosts {
 		return groups;
 	}
 
-	/** Returns whether an instance on another host is usable. */
-	synchronized boolean isServedBeside(Host host) {
-		return countUsable(this.instances) > countUsable(on(host));
-	}
-
-	private static long countUsable(List<Instance> instances) {
-		return instances.stream().filter((instance) -> instance.routable() && !instance.suspect()).count();
-	}
-
 }

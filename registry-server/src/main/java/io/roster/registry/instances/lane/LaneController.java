@@ -19,6 +19,7 @@ import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
+import io.swagger.v3.oas.annotations.responses.ApiResponse;
 import io.swagger.v3.oas.annotations.tags.Tag;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
@@ -29,6 +30,7 @@ import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
+import org.springframework.web.bind.annotation.RequestParam;
 import org.springframework.web.bind.annotation.RestController;
 
 /**
@@ -71,17 +73,23 @@ class LaneController {
 	@Operation(summary = "Set the share of a lane",
 			description = "Gateways send this part of their requests into the lane. 0 ends the share. "
 					+ "All shares together are 100 at most. 0 for an unknown lane fails while another lane has a share.")
+	@ApiResponse(responseCode = "412",
+			description = "The lane has another share than `ifPercent`. `percent` has the current one.")
 	@PutMapping("/{lane}/share")
 	CompletableFuture<LaneView> share(@Parameter(example = "canary") @PathVariable String lane,
-			@RequestBody ShareBody body, HttpServletRequest request) {
+			@RequestBody ShareBody body,
+			@Parameter(description = "Change nothing unless the lane has this share.") @RequestParam(
+					required = false) @Nullable BigDecimal ifPercent,
+			HttpServletRequest request) {
 		String name = InvalidRequestException.checked("lane", () -> Lanes.require(lane));
 		BigDecimal percent = body.percent();
 		if (percent == null) {
 			throw new InvalidRequestException("percent", "percent is missing.");
 		}
 		List<InstanceView> instances = groupInstancesByLane().getOrDefault(name, List.of());
-		return Tasks.withTimeout(this.shares.set(name, percent, !instances.isEmpty(), Author.of(request, body.reason()))
-			.thenApply((written) -> new LaneView(name, written.percent(name), instances)));
+		return Tasks.withTimeout(
+				this.shares.set(name, percent, ifPercent, !instances.isEmpty(), Author.of(request, body.reason()))
+					.thenApply((written) -> new LaneView(name, written.percent(name), instances)));
 	}
 
 	private SortedMap<String, List<InstanceView>> groupInstancesByLane() {

@@ -16,12 +16,13 @@ import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
-import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.changes.ChangeLog;
+import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.problem.Problem;
 import jakarta.annotation.PreDestroy;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.Op;
+import org.jspecify.annotations.Nullable;
 
 import org.springframework.stereotype.Component;
 
@@ -80,22 +81,31 @@ public class LaneShares {
 	 * with all shares once the local mirror shows the change. It fails for an invalid
 	 * percentage, for a total above 100, and for a share of 0 for an unknown lane while
 	 * another lane has a share.
+	 * @param ifPercent the share that the lane must have, or {@code null} for any
 	 * @param hasInstances whether the lane has instances. A lane with neither instances
 	 * nor a share is unknown
 	 */
-	CompletableFuture<Shares> set(String lane, BigDecimal percent, boolean hasInstances, Author author) {
+	CompletableFuture<Shares> set(String lane, BigDecimal percent, @Nullable BigDecimal ifPercent, boolean hasInstances,
+			Author author) {
 		Znodes znodes = Znodes.of(this.coordination);
 		return znodes.ensure(ZnodeRoots.ROSTER, ZnodeGrant.PRIVATE)
 			.thenCompose((reply) -> znodes.ensure(Shares.PATH, ZnodeGrant.READABLE))
 			.thenApply(Reply::requireSuccess)
-			.thenCompose((reply) -> write(znodes, lane, percent, hasInstances, author))
+			.thenCompose((reply) -> write(znodes, lane, percent, ifPercent, hasInstances, author))
 			.thenCompose((shares) -> this.mirror.caughtUp().thenApply((done) -> shares));
 	}
 
-	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent, boolean hasInstances,
-			Author author) {
+	private CompletableFuture<Shares> write(Znodes znodes, String lane, BigDecimal percent,
+			@Nullable BigDecimal ifPercent, boolean hasInstances, Author author) {
 		return znodes.read(Shares.PATH).thenApply(Reply::node).thenCompose((node) -> {
 			Shares before = Shares.parse(node.data());
+			BigDecimal current = before.percent(lane);
+			if (ifPercent != null && ifPercent.compareTo(current) != 0) {
+				throw Problem.SHARE_CHANGED
+					.exception("The lane %s has a share of %s%%, and not %s%%.".formatted(lane, current.toPlainString(),
+							ifPercent))
+					.with("percent", current);
+			}
 			boolean isUnknownLane = !hasInstances && !before.lanes().contains(lane);
 			if (percent.signum() == 0 && isUnknownLane && !before.lanes().isEmpty()) {
 				List<String> others = before.lanes()
@@ -111,7 +121,7 @@ public class LaneShares {
 			Op record = this.changeLog.toOperation(ChangeLogEntry.ofShare(lane, before, after, author));
 			return znodes.commit(List.of(write, record)).thenCompose((reply) -> {
 				if (reply.failure() instanceof KeeperException.BadVersionException) {
-					return write(znodes, lane, percent, hasInstances, author);
+					return write(znodes, lane, percent, ifPercent, hasInstances, author);
 				}
 				return CompletableFuture.completedFuture(reply.requireSuccess()).thenApply((done) -> after);
 			});

@@ -76,6 +76,14 @@ public enum Problem implements ProblemType {
 	LAST_INSTANCES(HttpStatus.CONFLICT, "A service would have no usable instance",
 			"Start instances on another host, or force the drain; nothing was changed."),
 
+	/** Instances are not in the state that a request has named as its condition. */
+	INSTANCES_CHANGED(HttpStatus.PRECONDITION_FAILED, "The instances are not in the expected state",
+			"Check their state before you retry; nothing was changed."),
+
+	/** A lane has another share than a request has named as its condition. */
+	SHARE_CHANGED(HttpStatus.PRECONDITION_FAILED, "The share was changed in between",
+			"Read it again before you retry; nothing was changed."),
+
 	/**
 	 * The instance's znode has a format that cannot store a status.
 	 */

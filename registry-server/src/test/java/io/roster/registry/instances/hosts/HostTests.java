@@ -10,6 +10,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.stream.Stream;
 
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
@@ -117,6 +118,72 @@ class HostTests extends AbstractServerTests {
 		HttpResponse<String> forced = post(host + "/drain", "{'force':true,'outOfService':true}");
 		assertThat(outcomes(forced)).hasSize(3).allMatch((line) -> line.endsWith(" CHANGED OUT_OF_SERVICE"));
 		assertThat(ApiClient.json(forced).get("lastOf")).hasSize(2);
+	}
+
+	@Test
+	void anEjectedInstanceReplacesOnlyAnEjectedOne() throws Exception {
+		String id = add("host-ejected", "192.0.2.130", "UP");
+		add("host-ejected", "192.0.2.131", "UP");
+		eject("host-ejected", "192.0.2.131");
+		Problems.assertProblem(post("192.0.2.130/drain", "{}"), 409, "last-instances");
+		HttpResponse<String> refused = patch("host-ejected", id + "?unlessLast=true", "DRAINING");
+		Problems.assertProblem(refused, 412, "instances-changed");
+		assertThat(ApiClient.json(refused).get("last").asBoolean()).isTrue();
+		assertThat(this.api.json("/api/v1/services/host-ejected").findValuesAsString("status")).containsOnly("UP");
+		assertThat(post("192.0.2.131/drain", "{'dryRun':true}").statusCode()).isEqualTo(200);
+
+		eject("host-ejected", "192.0.2.130", "192.0.2.131");
+		assertThat(patch("host-ejected", id + "?unlessLast=true", "DRAINING").statusCode()).isEqualTo(200);
+		Problems.assertProblem(post("192.0.2.131/drain", "{}"), 409, "last-instances");
+	}
+
+	@Test
+	void aHostIsChangedOnlyAsItsPreviewHasShown() throws Exception {
+		String host = "192.0.2.140";
+		String id = add("host-shown", host, "UP");
+		String other = add("host-shown", "192.0.2.141", "UP");
+		String drain = previewed(host + "/drain", "{'dryRun':true}");
+		patch("host-shown", other, "DRAINING");
+		Problems.assertProblem(post(drain, "{'force':true}"), 412, "instances-changed");
+		patch("host-shown", other, "UP");
+		String unseen = add("host-shown@anna", host, "UP");
+		Problems.assertProblem(post(drain, "{}"), 412, "instances-changed");
+		patch("host-shown@anna", unseen, "OUT_OF_SERVICE");
+		assertThat(outcomes(post(drain, "{}"))).contains("host-shown CHANGED DRAINING");
+
+		String undrain = previewed(host + "/undrain", "{'dryRun':true}");
+		patch("host-shown", id, "DRAINING");
+		Problems.assertProblem(post(undrain, "{}"), 412, "instances-changed");
+		assertThat(outcomes(post(previewed(host + "/undrain", "{'dryRun':true}"), "{}")))
+			.contains("host-shown CHANGED UP");
+	}
+
+	@Test
+	void anInstanceIsChangedOnlyFromTheStatusThatWasShown() throws Exception {
+		String id = add("host-single", "192.0.2.150", "UP");
+		String setAt = ApiClient.json(patch("host-single", id + "?ifStatus=UP", "DRAINING"))
+			.at("/statusSetting/at")
+			.asString();
+		HttpResponse<String> refused = patch("host-single", id + "?ifStatus=UP", "OUT_OF_SERVICE");
+		Problems.assertProblem(refused, 412, "instances-changed");
+		assertThat(ApiClient.json(refused).at("/current/statusSetting/at").asString()).isEqualTo(setAt);
+		String setAgainAt = ApiClient.json(patch("host-single", id, "DRAINING")).at("/statusSetting/at").asString();
+		Problems.assertProblem(patch("host-single", id + "?ifSetAt=" + setAt, "UP"), 412, "instances-changed");
+		Problems.assertProblem(patch("host-single", id + "?ifStatus=GONE", "UP"), 400, "invalid-request");
+		Problems.assertProblem(patch("host-single", id + "?ifSetAt=noon", "UP"), 400, "invalid-request");
+		assertThat(patch("host-single", id + "?ifSetAt=" + setAgainAt, "UP").statusCode()).isEqualTo(200);
+	}
+
+	@Test
+	void drainsOfAllInstancesAtOnceLeaveOne() throws Exception {
+		List<Callable<Integer>> drains = new ArrayList<>();
+		for (int i = 160; i < 164; i++) {
+			String id = add("host-each", "192.0.2." + i, "UP");
+			drains.add(() -> patch("host-each", id + "?unlessLast=true", "DRAINING").statusCode());
+		}
+		try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
+			assertThat(threads.invokeAll(drains)).map(Future::get).containsExactlyInAnyOrder(200, 200, 200, 412);
+		}
 	}
 
 	@Test
@@ -270,6 +337,24 @@ class HostTests extends AbstractServerTests {
 		await().atMost(Duration.ofSeconds(30))
 			.untilAsserted(
 					() -> assertThat(history("192.0.2.12")).containsExactly("host-dead LEFT", "host-dead JOINED"));
+	}
+
+	private void eject(String service, String... hosts) throws Exception {
+		await().atMost(Duration.ofSeconds(30)).until(() -> this.nodes.exists("/roster/reports/f"));
+		List<String> ejected = Stream.of(hosts)
+			.map("{'address':'%s:9001','cause':'FAILURES','reason':'500','forMs':1000}"::formatted)
+			.toList();
+		String report = "{'application':'rider','instance':'192.0.2.1:2','calls':[{'service':'%s','instances':2,'ejected':%s}]}";
+		this.nodes.write("/roster/reports/f/rider", report.formatted(service, ejected).replace('\'', '"'));
+	}
+
+	private String previewed(String path, String dryRun) throws Exception {
+		return path + "?fingerprint=" + ApiClient.json(post(path, dryRun)).get("fingerprint").asString();
+	}
+
+	private HttpResponse<String> patch(String service, String idAndQuery, String status) throws Exception {
+		return this.api.send("PATCH", "/api/v1/services/" + service + "/instances/" + idAndQuery,
+				ApiClient.body("status", status));
 	}
 
 	private List<String> history(String host) throws Exception {

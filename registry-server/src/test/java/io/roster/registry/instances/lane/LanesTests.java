@@ -65,6 +65,17 @@ class LanesTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	void aShareIsChangedOnlyFromTheOneThatWasShown() throws Exception {
+		String path = "/api/v1/lanes/" + this.lane + "/share?ifPercent=";
+		assertThat(this.api.send("PUT", path + "0", "{\"percent\":20}").statusCode()).isEqualTo(200);
+		HttpResponse<String> refused = this.api.send("PUT", path + "0", "{\"percent\":5}");
+		Problems.assertProblem(refused, 412, "share-changed");
+		assertThat(ApiClient.json(refused).get("percent").asDouble()).isEqualTo(20);
+		assertThat(this.api.send("PUT", path + "20.0", "{\"percent\":0}").statusCode()).isEqualTo(200);
+		assertThat(listed()).isEmpty();
+	}
+
+	@Test
 	void theEndOfAMisspeltLaneFailsWhileAnotherHasAShare() throws Exception {
 		share("canary", "50");
 		HttpResponse<String> answer = share("canry", "0");

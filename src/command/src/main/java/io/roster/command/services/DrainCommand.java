@@ -17,6 +17,8 @@ import picocli.CommandLine.Option;
 		description = "Take an instance, or all instances of a host, out of service. "
 				+ "They get no new requests, and finish those that they have.",
 		footer = { "", "The status stays until 'roster undrain', or until the process ends.", "",
+				"An instance that most callers have ejected is not usable. If other instances are up and none of them is usable, the drain of an instance changes nothing, and the exit code is 1. The only instance that is up is drained with a warning.",
+				"",
 				"--host leaves instances alone that are not UP. It changes nothing if a service would have no usable "
 						+ "instance left. Then, or if an instance cannot be changed, the exit code is 1. "
 						+ "It is safe to repeat the command." })
@@ -26,7 +28,7 @@ public final class DrainCommand extends StatusChangeCommand {
 			description = "Set OUT_OF_SERVICE instead of DRAINING, for a process that keeps running. Its crash then does not count as a normal stop.")
 	boolean staysRunning;
 
-	@Option(names = "--force", description = "With --host: also drain the last usable instances of a service.")
+	@Option(names = "--force", description = "Also drain the last usable instances of a service.")
 	boolean force;
 
 	@Override
@@ -35,8 +37,13 @@ public final class DrainCommand extends StatusChangeCommand {
 	}
 
 	@Override
+	boolean protectsLastInstance() {
+		return !this.force;
+	}
+
+	@Override
 	List<String> hostOptions() {
-		return List.of("--dry-run", "--force");
+		return List.of("--dry-run", "--fingerprint");
 	}
 
 	@Override
@@ -44,7 +51,7 @@ public final class DrainCommand extends StatusChangeCommand {
 		JsonObject body = createHostRequest(this.staysRunning);
 		// The server lists the instances of a drain that it would refuse only with force.
 		body.put("force", this.force || this.dryRun);
-		Api.Response response = host.change(createApi(), "drain", body);
+		Api.Response response = host.change(createApi(), "drain", this.fingerprint, body);
 		if (response.isProblem("last-instances")) {
 			HostReport refusal = toRefusal(host, response.problem().getArray("services"));
 			terminal().printJson(refusal.json());

@@ -6,6 +6,7 @@ import java.util.Map;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.terminal.Failure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The host that {@code --host} names, and the requests for its instances.
@@ -42,9 +43,11 @@ public record Host(String address) {
 	/**
 	 * Sends a request that changes the instances of the host.
 	 * @param action {@code drain} or {@code undrain}
+	 * @param fingerprint identifies the dry run that must still apply, if any
 	 */
-	Api.Response change(Api api, String action, Map<String, ?> body) {
-		return api.call("POST", Api.path("/hosts/%s/%s", this.address, action), body, Map.of());
+	Api.Response change(Api api, String action, @Nullable String fingerprint, Map<String, ?> body) {
+		String condition = (fingerprint != null) ? Api.path("?fingerprint=%s", fingerprint) : "";
+		return api.call("POST", Api.path("/hosts/%s/%s", this.address, action) + condition, body, Map.of());
 	}
 
 }

@@ -34,6 +34,10 @@ record HostReport(JsonObject json) {
 		terminal.print("");
 		describeRemovedSettings().forEach((line) -> terminal.print(Terminal.escape(line)));
 		terminal.print(Terminal.escape(summary()));
+		if (isDryRun() && this.json.has("fingerprint")) {
+			terminal.print(Terminal
+				.escape("To make only these changes, add --fingerprint " + this.json.getString("fingerprint")));
+		}
 	}
 
 	private List<String> toRow(JsonObject entry, String remark) {

@@ -121,22 +121,29 @@ public final class LanesCommand extends Subcommand implements Callable<Integer> 
 	@Command(description = "Let gateways send a share of their requests into a lane. 0%% ends it at once.")
 	void share(@Parameters(paramLabel = "LANE", description = "The name of the lane.") String name,
 			@Parameters(paramLabel = "SHARE", description = "Such as 5%% or 0.25%%.") String share,
+			@Option(names = "--from", paramLabel = "SHARE",
+					description = "Change nothing unless the lane has this share.") @Nullable String from,
 			@Option(names = "--why", paramLabel = "REASON",
 					description = "The reason, for the console and the change log.") @Nullable String why) {
+		JsonObject body = new JsonObject();
+		body.put("percent", Double.valueOf(parsePercent(share)));
+		String condition = (from != null) ? "?ifPercent=" + parsePercent(from) : "";
+		body.put("reason", why);
+		JsonObject lane = createApi().change("PUT", Api.path("/lanes/%s/share", name) + condition, body);
+		terminal().printJson(lane);
+		String note = hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : "";
+		terminal().print(
+				"%s of the requests enter the lane %s.%s".formatted(formatShare(lane), lane.getString("name"), note));
+	}
+
+	private static String parsePercent(String share) {
 		// The percent sign is required except for 0, because 0.05 could mean 5%.
 		String percentage = share.strip().equals("0") ? "0%" : share.strip();
 		Matcher number = SHARE.matcher(percentage);
 		if (!number.matches()) {
 			throw new Failure(Failure.USAGE, "a share is a percentage such as 5% or 0.25%, and not '" + share + "'");
 		}
-		JsonObject body = new JsonObject();
-		body.put("percent", Double.valueOf(number.group(1).replace(',', '.')));
-		body.put("reason", why);
-		JsonObject lane = createApi().change("PUT", Api.path("/lanes/%s/share", name), body);
-		terminal().printJson(lane);
-		String note = hasIdleShare(lane) ? " No instance is up in it: they use the normal instances." : "";
-		terminal().print(
-				"%s of the requests enter the lane %s.%s".formatted(formatShare(lane), lane.getString("name"), note));
+		return number.group(1).replace(',', '.');
 	}
 
 }

@@ -36,8 +36,15 @@ abstract class StatusChangeCommand extends Subcommand implements Runnable {
 	@Option(names = "--dry-run", description = "With --host: only show what would change.")
 	boolean dryRun;
 
+	@Option(names = "--fingerprint", paramLabel = "TEXT",
+			description = "With --host: change nothing unless a dry run still has this fingerprint.")
+	@Nullable String fingerprint;
+
 	/** Returns the status that a single instance gets. */
 	abstract String status();
+
+	/** Returns whether the change must leave the service a usable instance. */
+	abstract boolean protectsLastInstance();
 
 	/** Returns the names of the options that are an error without {@code --host}. */
 	abstract List<String> hostOptions();
@@ -85,8 +92,18 @@ abstract class StatusChangeCommand extends Subcommand implements Runnable {
 		JsonObject found = Instances.find(instances, service, instance);
 		Map<String, String> change = (this.why != null) ? Map.of("status", status, "reason", this.why)
 				: Map.of("status", status);
-		JsonObject changed = api.change("PATCH", Api.path("/services/%s/instances/%s", service, found.getString("id")),
-				change);
+		List<JsonObject> up = instances.stream().filter(Instances::isUp).toList();
+		boolean wasLast = up.equals(List.of(found));
+		boolean countsOnOthers = protectsLastInstance() && up.contains(found) && !wasLast;
+		String path = Api.path("/services/%s/instances/%s", service, found.getString("id"));
+		Api.Response response = api.call("PATCH", countsOnOthers ? path + "?unlessLast=true" : path, change, Map.of());
+		if (response.isProblem("instances-changed")) {
+			throw new Failure(Failure.REFUSED,
+					("nothing was changed, because %s would have no usable instance: the others "
+							+ "are ejected by most callers, or no longer up. If that is intended, add --force")
+						.formatted(service));
+		}
+		JsonObject changed = response.requireSuccess();
 		String text = "%s %s is %s.".formatted(service, Instances.address(found), changed.getString("status"));
 		Terminal terminal = terminal();
 		terminal.printJson(changed);
@@ -95,11 +112,15 @@ abstract class StatusChangeCommand extends Subcommand implements Runnable {
 					text + " Its own status or its health check keeps it from being " + status);
 		}
 		terminal.print(Terminal.escape(text));
-		boolean wasLast = instances.stream().filter(Instances::isUp).toList().equals(List.of(found));
-		if (wasLast && !status.equals("UP") && !terminal.isJson) {
-			String callers = CallOverview.read(api, service).calledBy(service);
-			terminal.print(terminal.yellow("It was the last instance that was up. " + Terminal.escape(callers)));
+		if (!wasLast || status.equals("UP")) {
+			return;
 		}
+		if (terminal.isJson) {
+			terminal.printError("warning: it was the last instance of %s that was up".formatted(service));
+			return;
+		}
+		String callers = CallOverview.read(api, service).calledBy(service);
+		terminal.print(terminal.yellow("It was the last instance that was up. " + Terminal.escape(callers)));
 	}
 
 }

@@ -28,14 +28,20 @@ public final class UndrainCommand extends StatusChangeCommand {
 	}
 
 	@Override
+	boolean protectsLastInstance() {
+		return false;
+	}
+
+	@Override
 	List<String> hostOptions() {
-		return List.of("--dry-run", "--out-of-service");
+		return List.of("--dry-run", "--fingerprint", "--out-of-service");
 	}
 
 	@Override
 	void changeHost(Host host) {
 		JsonObject body = createHostRequest(this.includesOutOfService);
-		HostReport report = new HostReport(host.change(createApi(), "undrain", body).requireSuccess());
+		HostReport report = new HostReport(
+				host.change(createApi(), "undrain", this.fingerprint, body).requireSuccess());
 		report.print(terminal());
 		List<String> waiting = report.notUpYet();
 		if (!waiting.isEmpty()) {

@@ -91,6 +91,16 @@ class HostCommandsTests {
 		this.server.run("drain", "--host", "vm").assertFailed(0, "when they recover: maps vm:80");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "drain", "undrain" })
+	void thePreviewOfADryRunIsACondition(String command) {
+		String call = "POST /hosts/vm/" + command;
+		this.server.answer(call, result("UP", true, "").replaceFirst("\\{", "{'fingerprint':'p1',"));
+		this.server.answer(call + "?fingerprint=p1", 412, "{'detail':'The preview no longer applies.'}");
+		assertThat(this.server.run(command, "--host", "vm", "--dry-run").out()).contains("add --fingerprint p1");
+		this.server.run(command, "--host", "vm", "--fingerprint", "p1").assertFailed(1, "no longer applies");
+	}
+
 	@Test
 	void aRefusedDrainNamesTheServices() throws Exception {
 		this.server.answer(DRAIN, 409, "{'type':'urn:roster:problem:last-instances','services':['cart','maps']}");

@@ -169,6 +169,16 @@ class ServiceCommandsTests {
 	}
 
 	@Test
+	void aDrainThatCountsOnEjectedInstancesNeedsForce() {
+		this.server.answer("GET /services/maps", "{'instances':[{'id':'a','status':'UP'},{'id':'b','status':'UP'}]}");
+		this.server.answer("PATCH /services/maps/instances/a?unlessLast=true", 412,
+				"{'type':'urn:roster:problem:instances-changed'}");
+		this.server.answer("PATCH /services/maps/instances/a", "{'status':'DRAINING'}");
+		this.server.run("drain", "maps", "a").assertFailed(1, "maps would have no usable instance", "--force");
+		assertThat(this.server.run("drain", "maps", "a", "--force").lines()).containsExactly("maps a is DRAINING.");
+	}
+
+	@Test
 	void jsonIsTheAnswerOfTheServer() throws Exception {
 		assertThat(this.server.run("--json", "services").json().getArray("services").getObject(0))
 			.isEqualTo(Map.of("name", "bikesvc", "instances", 3, "up", 2));

@@ -5,6 +5,7 @@ import java.net.http.HttpRequest.BodyPublishers;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.Page;
@@ -215,7 +216,7 @@ class ManyInstancesIT {
 
 			takeOutOfService("pair", partner);
 			console.press(console.dialog(), "Take host out of service");
-			assertThat(console.dialog()).containsText("more services would now lose their last instance");
+			assertThat(console.dialog()).containsText("Nothing was done, because the state has changed");
 			assertThat(statuses(host)).containsOnly("UP");
 			Locator acceptBoth = console.dialog().getByLabel("I accept that requests to lonely, pair may fail");
 			assertThat(acceptBoth).not().isChecked();
@@ -253,14 +254,14 @@ class ManyInstancesIT {
 		try (ConsolePage console = open("hosts/" + host)) {
 			console.button("Drain host").click();
 			assertThat(console.dialog()).containsText("Will be drained: 2");
-			console.page().route("**/drain", ManyInstancesIT::reportTheFirstInstanceAsFailed);
+			console.page()
+				.route(Pattern.compile("/drain\\?fingerprint="), ManyInstancesIT::reportTheFirstInstanceAsFailed);
 			console.dialog().getByLabel("Reason").fill("patch day");
 			console.press(console.dialog(), "Drain host");
 			assertThat(console.dialog().getByRole(AriaRole.ALERT)).containsText("1 instance was changed, but 1 could");
 			assertThat(console.dialog().getByLabel("Could not be changed: 1").locator("li > :not(.pill)"))
 				.hasText(new String[] { "bills", host + ":8000", "ZooKeeper did not answer." });
-			console.page().unrouteAll();
-			console.agree("Drain host");
+			assertThat(console.dialog()).containsText("No instance would change.");
 		}
 	}
 
