@@ -142,6 +142,18 @@ class LeaseCallsTests {
 	}
 
 	@Test
+	void aSearchFindsEachWordInTheNameOrTheQueue() {
+		for (String owner : List.of("Zoe Ox", "Zoe Miller")) {
+			replica.put(Replica.lease("words-42", UUID.randomUUID()), "{\"owner\":\"" + owner + "\",\"wait\":\"1ms\"}");
+		}
+		assertThat(replica.get("/api/v1/locks?search=MILLER%20%20words-%20zoe%20").text())
+			.contains("\"name\":\"words-42\"", "\"match\":{\"owner\":\"Zoe Miller\",\"position\":1}");
+		assertThat(replica.get("/api/v1/locks?search=42%20words").json().path("locks")).hasSize(1);
+		assertThat(replica.get("/api/v1/locks?search=words-42%20nobody").json().path("locks")).isEmpty();
+		assertThat(replica.get("/api/v1/locks?owner=miller%20zoe").json().path("locks")).isEmpty();
+	}
+
+	@Test
 	void limitedListOfLocksStartsWithTheLongestWait() {
 		String name = "long-list-";
 		for (int i = 0; i < 3; i++) {

@@ -91,6 +91,40 @@ class OperatorCallsTests {
 		assertThat(delete(path).status()).isEqualTo(400);
 	}
 
+	@Test
+	void aWaiterThatHasGotTheLockIsNotRemoved() {
+		replica.acquire("granted", this.first, "30s", "0s");
+		replica.acquire("granted", this.second, "30s", "1ms");
+		String path = pathOfWaiter("granted");
+		replica.release("granted", this.first);
+		Answer refused = delete(path + "?reason=late");
+		assertThat(refused.status()).as(refused.text()).isEqualTo(412);
+		assertThat(refused.field("type")).isEqualTo("urn:roster:problem:not-waiting");
+		assertThat(replica.renew("granted", this.second).field("state")).isEqualTo("HELD");
+		assertThat(replica.get("/api/v1/audit?lock=granted").text()).doesNotContain("FORCED");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "EXCLUSIVE, EXCLUSIVE", "EXCLUSIVE, SHARED", "SHARED, EXCLUSIVE" })
+	void aWaiterIsRemovedWithItsReason(String held, String wanted) {
+		String lock = held + wanted;
+		replica.put("/api/v1/locks/" + lock, "{\"kind\":\"READ_WRITE\"}");
+		String body = "{\"mode\":\"%s\",\"wait\":\"1ms\"}";
+		replica.put(Replica.lease(lock, this.first), body.formatted(held));
+		replica.put(Replica.lease(lock, this.second), body.formatted(wanted));
+		String path = pathOfWaiter(lock);
+		assertThat(delete(path).field("field")).isEqualTo("reason");
+		assertThat(delete(path + "?reason=twice").field("state")).isEqualTo("RELEASED");
+		assertThat(delete(path + "?reason=twice").field("state")).isEqualTo("GONE");
+		assertThat(replica.renew(lock, this.first).field("state")).isEqualTo("HELD");
+		assertThat(replica.renew(lock, this.second).status()).isEqualTo(410);
+		assertThat(replica.get("/api/v1/audit?lock=" + lock).text()).contains("twice", "WAITING");
+	}
+
+	private static String pathOfWaiter(String lock) {
+		return "/api/v1/locks/" + lock + "/waiters/" + replica.queue(lock).json().at("/waiters/0/node").asString();
+	}
+
 	@ParameterizedTest
 	@CsvSource({ "?force=true, reason", "?force=true&reason=%20, reason", "?force=maybe&reason=x, force",
 			"?reason=x, reason" })

@@ -3,23 +3,48 @@
 
 import { html, nothing, svg } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
-import { callApi, apiPath } from '../api.js';
 import { link } from '../router.js';
 import { displayLockName, liveData, locksBlockedAfterDeadlock } from '../model.js';
 import { hasRole } from '../session.js';
-import { renderEndButton, removeFromQueue } from './queue.js';
+import { renderRemoveOwnerButton } from './actions.js';
 import './messages.js';
 
 const SIZE = 360;
 const MAX_DRAWN_OWNERS = 8;
-const abbreviate = (name) => (name.length > 16 ? name.slice(0, 15) + '…' : name);
+const LABEL_LENGTH = 16;
+
+/** Shortens a long name to its beginning, and the places where it first differs from the others. */
+function abbreviate(name, names) {
+  const letters = [...name];
+  if (letters.length <= LABEL_LENGTH) {
+    return name;
+  }
+  const forks = names
+    .filter((other) => other !== name)
+    .map((other) => [...other])
+    .map((other) => [...letters, ''].findIndex((letter, i) => letter !== other[i]));
+  const head = forks.some((fork) => fork >= LABEL_LENGTH - 1) ? LABEL_LENGTH / 2 : LABEL_LENGTH - 1;
+  const isKept = (i) =>
+    i < head || forks.some((fork) => fork >= head && i >= fork - 2 && i < fork + 4);
+  return letters
+    .map((letter, i) => (isKept(i) ? letter : '…'))
+    .join('')
+    .replace(/…+/g, '…');
+}
+
+/** Renders a short name, with the whole one as its tooltip. */
+function renderLabel(x, y, kind, name, names) {
+  return svg`<g
+    ><title>${name}</title><text x=${x} y=${y} class=${kind}>${abbreviate(name, names)}</text></g
+  >`;
+}
 
 function pointOnRing(index, count, radius) {
   const angle = (2 * Math.PI * index) / count - Math.PI / 2;
   return [SIZE / 2 + radius * Math.cos(angle), SIZE / 2 + radius * Math.sin(angle)];
 }
 
-function renderWaitArrows({ owner, lock, for: others }, owners) {
+function renderWaitArrows({ owner, lock, for: others }, owners, lockNames) {
   const from = owners.indexOf(owner);
   return others
     .filter((other) => owners.includes(other))
@@ -40,20 +65,20 @@ function renderWaitArrows({ owner, lock, for: others }, owners) {
           d="M ${x1} ${y1} Q ${controlX} ${controlY} ${endX} ${endY}"
           marker-end="url(#dead-end)"
         ></path
-        ><text x=${labelX} y=${labelY} class="lock">${abbreviate(displayLockName(lock))}</text>`;
+        >${renderLabel(labelX, labelY, 'lock', displayLockName(lock), lockNames)}`;
     });
 }
 
 function renderRing({ owners, waits }) {
   const drawn = owners.slice(0, MAX_DRAWN_OWNERS);
-  const arrows = waits
-    .filter(({ owner }) => drawn.includes(owner))
-    .map((wait) => renderWaitArrows(wait, drawn));
+  const drawnWaits = waits.filter(({ owner }) => drawn.includes(owner));
+  const lockNames = drawnWaits.map(({ lock }) => displayLockName(lock));
+  const arrows = drawnWaits.map((wait) => renderWaitArrows(wait, drawn, lockNames));
   const circles = drawn.map((owner, i) => {
     const [x, y] = pointOnRing(i, drawn.length, 120);
     const labelOffset = y < SIZE / 2 ? -27 : 36;
     return svg`<circle cx=${x} cy=${y} r="20"></circle
-      ><text x=${x} y=${y + labelOffset} class="owner">${abbreviate(owner)}</text>`;
+      >${renderLabel(x, y + labelOffset, 'owner', owner, drawn)}`;
   });
   return html`<svg
     class="deadlock"
@@ -79,23 +104,6 @@ function renderRing({ owners, waits }) {
 }
 
 /**
- * Removes an owner from a lock's 'holders' or 'waiters'. Reads the queue first, because the entry
- * may have moved or disappeared. Throws if the owner is gone or ambiguous.
- */
-async function removeOwner(list, owner, lock, reason) {
-  const queue = await callApi('GET', apiPath`lock-service/locks/${lock}`);
-  const entries = queue[list].filter((entry) => entry.owner === owner);
-  const values = { owner, lock: displayLockName(lock) };
-  if (entries.length === 0) {
-    throw new Error(t('dead.gone', values));
-  }
-  if (entries.some((entry) => entry.principal !== entries[0].principal)) {
-    throw new Error(t('dead.several', values));
-  }
-  return removeFromQueue(lock, entries[0], reason);
-}
-
-/**
  * Renders the locks that remain blocked after a deadlock was broken, each with a button to take the
  * lock away.
  */
@@ -107,17 +115,12 @@ function renderBlockedLock({ lock, holder, since }) {
   const span = formatDuration(Date.now() - since);
   const text = t('dead.remains', { lock: displayLockName(lock), holder, span });
   return html`<div class="note warn remains">
-    <a href=${link('locks', [lock])}>${text}</a> ${renderForceButton(lock, holder)}
+    <a href=${link('locks', [lock])}>${text}</a> ${renderAction(lock, holder, 'HELD')}
   </div>`;
 }
 
-function renderForceButton(lock, holder) {
-  if (!hasRole('operator')) {
-    return nothing;
-  }
-  return renderEndButton('force', { owner: holder, name: displayLockName(lock) }, (reason) =>
-    removeOwner('holders', holder, lock, reason),
-  );
+function renderAction(lock, owner, state) {
+  return hasRole('operator') ? renderRemoveOwnerButton(lock, owner, state) : nothing;
 }
 
 function renderWait({ owner, lock, for: others }) {
@@ -131,20 +134,8 @@ function renderWait({ owner, lock, for: others }) {
   });
   return html`<li>
     <a href=${link('locks', [lock])}>${text}</a> ${renderWaitTime(since)}
-    ${renderCancelButton(owner, lock)}
+    ${renderAction(lock, owner, 'WAITING')}
   </li>`;
-}
-
-function renderCancelButton(owner, lock) {
-  if (!hasRole('operator')) {
-    return nothing;
-  }
-  return renderEndButton(
-    'cancel',
-    { owner, name: displayLockName(lock) },
-    (reason) => removeOwner('waiters', owner, lock, reason),
-    t('dead.cancel', { owner, lock: displayLockName(lock) }),
-  );
 }
 
 function renderWaitTime(since) {

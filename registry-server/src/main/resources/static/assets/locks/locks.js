@@ -14,7 +14,9 @@ import {
   foundLocks,
   foundTaskCount,
   hasOwner,
+  isAnswered,
   matchedOwner,
+  searchError,
   searchOwners,
 } from './owners.js';
 import { renderQueueCard, renderWaitersCard } from './queue.js';
@@ -116,7 +118,9 @@ async function loadQueue() {
       error = null;
     }
   } catch (failure) {
-    error = failure;
+    if (name === selectedLockName()) {
+      error = failure;
+    }
   }
   loading = false;
   redraw();
@@ -192,9 +196,10 @@ const taskCount = () => counts.tasks ?? 0;
 function findMatches(searchText) {
   const needsServerResults = searchText && counts.locks + taskCount() > locks.size;
   const all = needsServerResults ? new Map([...foundLocks(), ...locks]) : locks;
-  const text = displayLockName(searchText).toLowerCase();
+  const words = displayLockName(searchText).toLowerCase().split(/\s+/);
+  const hasAllWords = (text) => words.every((word) => text.includes(word));
   return [...all.values()].filter(
-    ({ name }) => displayLockName(name).toLowerCase().includes(text) || hasOwner(name),
+    ({ name }) => hasAllWords(displayLockName(name).toLowerCase()) || hasOwner(name),
   );
 }
 
@@ -225,17 +230,23 @@ function renderLockList(searchText) {
         @input=${onSearchInput}
       />
     </label>
-    <p class="soft" role="status">${summary} ${partialNote}</p>
-    ${renderLockTable(found, count)}
+    <p class="soft" role="status">${searchError() ? t('locks.unsearched') : summary} ${partialNote}</p>
+    ${searchError() ? renderError(searchError()) : nothing}
+    ${found.length > 0 ? renderLocks(found) : renderNoLocks(searchText, count)}
   </div>`;
 }
 
-function renderLockTable(found, count) {
-  if (found.length === 0) {
-    const key = count === 0 ? 'locks.none' : 'locks.nothing';
-    return html`<p class="empty">${t(key)}</p>`;
+function renderNoLocks(searchText, count) {
+  if (count === 0) {
+    return html`<p class="empty">${t('locks.none')}</p>`;
   }
-  return renderLocks(found);
+  if (searchError()) {
+    return nothing;
+  }
+  if (searchText && !isAnswered()) {
+    return html`<p class="empty reading">${t('locks.loading')}</p>`;
+  }
+  return html`<p class="empty">${t('locks.nothing')}</p>`;
 }
 
 /** Renders a table of locks, with the longest wait first. */

@@ -12,6 +12,7 @@ addMessages({
       'of a lock or of an owner to see others.',
     'locks.none': 'No lock is in use.',
     'locks.nothing': 'No lock, holder or waiter matches the search.',
+    'locks.unsearched': 'The search has failed, so locks may be missing here.',
     'locks.more': 'Show more',
     'locks.back': 'All locks',
     'locks.loading': 'Reading the locks …',
@@ -51,6 +52,7 @@ addMessages({
     'place.left': 'lease: {left} of {ttl} left',
     'place.session': 'held until its ZooKeeper session ends',
     'place.unknown': 'unknown',
+    'place.gone': '{owner} has left the queue of {name}.',
     'place.revoked': 'renewal stopped: {reason}',
     'client.rest': 'REST',
     'client.curator': 'Curator',
@@ -58,13 +60,17 @@ addMessages({
     'place.principal': 'authenticated as {principal}',
     'revoke.do': 'Stop renewing',
     'revoke.title': 'Stop renewing {name} for {owner}?',
-    'revoke.text': 'Roster refuses the next renewal, and tells {owner} the reason. The lock ' +
-      'passes on when {owner} releases it, at the latest in {left}, when the lease ends.',
+    'revoke.text': 'Roster refuses the next renewal, and tells {owner} the reason. {owner} ' +
+      'holds the lock until it releases it, or for one more TTL ({ttl}) at most.',
     'force.do': 'Take away now',
     'force.title': 'Take {name} away from {owner} now?',
     'force.text': 'The next waiter gets the lock at once. {owner} may still work as if it held ' +
       'the lock: only resources that check the fencing token are safe.',
+    'force.shared': 'Other shared holders keep the lock, and a waiter gets it only when none is ' +
+      'left. {owner} may still work as if it held the lock.',
     'cancel.do': 'Remove from queue',
+    'cancel.old': 'Nothing was removed. The server is too old to make sure that it removes only ' +
+      'a waiter. Try again when all servers are upgraded.',
     'cancel.title': 'Remove {owner} from the queue of {name}?',
     'cancel.text': '{owner} stops waiting, and does not get the lock. The waiters behind it move ' +
       'up.',
@@ -92,11 +98,12 @@ addMessages({
     'dead.wait': '{owner} waits for {lock} behind {others}',
     'dead.since': 'for {span}',
     'dead.picture': 'Who waits for whom',
-    'dead.cancel': '{owner} stops waiting, and does not get {lock}. The others continue when ' +
+    'dead.cancel': '{owner} stops waiting, and does not get {name}. The others continue when ' +
       '{owner} releases the locks that it holds.',
     'dead.remains': '{holder} still holds {lock}. Others have waited for it for {span}.',
-    'dead.gone': '{owner} has left the queue of {lock}.',
-    'dead.several': 'Several clients with the name {owner} are in the queue of {lock}. Open the ' +
+    'dead.nowait': '{owner} no longer waits for {name}.',
+    'dead.nohold': '{owner} no longer holds {name}.',
+    'dead.several': 'Several clients with the name {owner} are in the queue of {name}. Open the ' +
       'lock, and choose one there.',
   },
   zh: {
@@ -106,6 +113,7 @@ addMessages({
     'locks.part': '此列表仅含等待最久的 {shown} 把。要查看其他锁，请按锁或持有者的名称搜索。',
     'locks.none': '当前没有正在使用的锁。',
     'locks.nothing': '没有名称匹配的锁、持有者或等待者。',
+    'locks.unsearched': '搜索失败，此处可能缺少部分锁。',
     'locks.more': '显示更多',
     'locks.back': '全部锁',
     'locks.loading': '正在读取锁…',
@@ -142,6 +150,7 @@ addMessages({
     'place.left': '租约剩余 {left}，共 {ttl}',
     'place.session': '持有至其 ZooKeeper 会话结束',
     'place.unknown': '未知',
+    'place.gone': '{owner} 已不在 {name} 的队列中。',
     'place.revoked': '已停止续期：{reason}',
     'client.rest': 'REST',
     'client.curator': 'Curator',
@@ -149,13 +158,16 @@ addMessages({
     'place.principal': '认证身份：{principal}',
     'revoke.do': '停止续期',
     'revoke.title': '停止为 {owner} 续期 {name}？',
-    'revoke.text': 'Roster 会拒绝下一次续期，并将原因告知 {owner}。{owner} 释放后锁即移交，' +
-      '最迟在租约结束时（{left}后）移交。',
+    'revoke.text': 'Roster 会拒绝下一次续期，并将原因告知 {owner}。{owner} 在释放前仍持有锁，' +
+      '最多再持有一个 TTL（{ttl}）。',
     'force.do': '立即收回',
     'force.title': '立即从 {owner} 收回 {name}？',
     'force.text': '下一个等待者会立即获得锁。{owner} 可能仍以为自己持有锁：只有校验 fencing ' +
       'token 的资源才是安全的。',
+    'force.shared': '其他共享持有者仍持有锁，等待者要等到没有任何持有者时才能获得锁。' +
+      '{owner} 可能仍以为自己持有锁。',
     'cancel.do': '移出队列',
+    'cancel.old': '未移除任何内容。服务器版本过旧，无法确保只移除等待者。请在所有服务器升级后重试。',
     'cancel.title': '将 {owner} 移出 {name} 的队列？',
     'cancel.text': '{owner} 将停止等待，且不会获得锁；后面的等待者依次前移。',
     'tasks.title': '定时任务',
@@ -179,10 +191,11 @@ addMessages({
     'dead.wait': '{owner} 正在等待 {lock}，排在 {others} 之后',
     'dead.since': '已等待 {span}',
     'dead.picture': '等待关系图',
-    'dead.cancel': '{owner} 将停止等待，且不会获得 {lock}。{owner} 释放自己持有的锁后，' +
+    'dead.cancel': '{owner} 将停止等待，且不会获得 {name}。{owner} 释放自己持有的锁后，' +
       '其余的即可继续。',
     'dead.remains': '{holder} 仍持有 {lock}，他人已等待 {span}。',
-    'dead.gone': '{owner} 已不在 {lock} 的队列中。',
-    'dead.several': '{lock} 的队列中有多个名为 {owner} 的客户端。请打开该锁，在那里选择。',
+    'dead.nowait': '{owner} 已不再等待 {name}。',
+    'dead.nohold': '{owner} 已不再持有 {name}。',
+    'dead.several': '{name} 的队列中有多个名为 {owner} 的客户端。请打开该锁，在那里选择。',
   },
 });

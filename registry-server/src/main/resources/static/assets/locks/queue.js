@@ -3,9 +3,9 @@
 import { html, nothing, repeat } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
 import { callApi, apiPath } from '../api.js';
-import { openDialog, renderReasonField } from '../dialog.js';
 import { displayLockName } from '../model.js';
 import { hasRole } from '../session.js';
+import { ownerName, renderEndButton, renderRemoveButton } from './actions.js';
 import { renderWaitBar } from './wait.js';
 import './messages.js';
 
@@ -20,7 +20,6 @@ function parseDuration(text) {
   return ms;
 }
 
-const ownerName = (entry) => entry.owner ?? entry.principal ?? t('place.unknown');
 const msSinceLoad = (queue) => Date.now() - queue.readAt;
 
 function renderLease(queue, entry) {
@@ -39,58 +38,23 @@ function renderLease(queue, entry) {
     <small>${text}</small>`;
 }
 
-/**
- * Renders a button that ends a queue entry. The button asks for a reason, and passes it to the
- * action. The key is the prefix of the dialog's message keys.
- */
-export function renderEndButton(key, values, action, text = t(key + '.text', values)) {
-  const confirmAction = () =>
-    openDialog({
-      title: t(key + '.title', values),
-      text,
-      confirm: t(key + '.do'),
-      danger: true,
-      content: renderReasonField(true),
-      action: ({ reason }) => action(reason.trim()),
-    });
-  return html`<button class="small harm" @click=${confirmAction}>${t(key + '.do')}</button>`;
-}
-
-/** Removes a holder or waiter from the queue of a lock. */
-export function removeFromQueue(name, entry, reason) {
-  return callApi('DELETE', entryPath(name, entry) + '?reason=' + encodeURIComponent(reason));
-}
-
-function entryPath(name, entry) {
-  if (entry.lease) {
-    return apiPath`lock-service/locks/${name}/leases/${entry.lease}`;
-  }
-  return apiPath`lock-service/locks/${name}/places/${entry.node}`;
-}
-
 function renderActions(queue, entry) {
-  const { name } = queue;
   if (!hasRole('operator') || !entry.node) {
+    return nothing;
+  }
+  return html`${renderRevokeButton(queue, entry)} ${renderRemoveButton(queue, entry)}`;
+}
+
+function renderRevokeButton({ name }, entry) {
+  const canRevoke = entry.state !== 'WAITING' && entry.lease && entry.revoked === undefined;
+  if (!canRevoke) {
     return nothing;
   }
   const values = {
     name: displayLockName(name),
     owner: ownerName(entry),
-    left: entry.ttl && formatDuration(entry.expiresInMs - msSinceLoad(queue)),
+    ttl: entry.ttl ? formatDuration(parseDuration(entry.ttl)) : t('place.unknown'),
   };
-  const remove = (reason) => removeFromQueue(name, entry, reason);
-  if (entry.state === 'WAITING') {
-    return renderEndButton('cancel', values, remove);
-  }
-  const revoke = renderRevokeButton(entry, name, values);
-  return html`${revoke} ${renderEndButton('force', values, remove)}`;
-}
-
-function renderRevokeButton(entry, name, values) {
-  const canRevoke = entry.lease && entry.revoked === undefined;
-  if (!canRevoke) {
-    return nothing;
-  }
   return renderEndButton('revoke', values, (reason) =>
     callApi('POST', apiPath`lock-service/locks/${name}/leases/${entry.lease}/revoke`, {
       body: { reason },

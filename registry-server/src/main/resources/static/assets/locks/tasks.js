@@ -6,7 +6,7 @@ import { formatFullTime, t } from '../i18n.js';
 import { link } from '../router.js';
 import { displayLockName } from '../model.js';
 import { hasRole } from '../session.js';
-import { renderEndButton, removeFromQueue } from './queue.js';
+import { removeByForce, renderEndButton } from './actions.js';
 import './messages.js';
 
 /** Returns the suffix of a lock's name, which distinguishes tasks with the same name. */
@@ -73,7 +73,7 @@ function formatDueTime({ owner = t('place.unknown') }) {
 function renderClaim(queue, entry) {
   const values = { name: displayLockName(queue.task.name), due: formatDueTime(entry) };
   const removeButton = renderEndButton('unclaim', values, (reason) =>
-    removeFromQueue(queue.name, entry, reason),
+    removeByForce(queue.name, entry, reason),
   );
   return html`<li class="place">
     <div><strong>${t('claim.due', values)}</strong></div>

@@ -197,7 +197,7 @@ interface LeaseApi {
 
 	@Operation(summary = "Release a lock, or leave its queue",
 			description = "Repeat the call until it is answered.\n\nWith force=true, an operator removes the "
-					+ "lease of another principal. The next waiter gets the lock at once, while the old holder "
+					+ "lease of another principal. Its hold ends at once, while the old holder "
 					+ "may still work: only the fencing token protects the resource. The audit trail records "
 					+ "the reason. Prefer to revoke the lease.")
 	@SharedResponses.Released

@@ -43,11 +43,14 @@ final class LeaseResponses {
 
 	/**
 	 * Returns the response to a forced release, which has the same form as the response
-	 * to an ordinary release.
+	 * to an ordinary release, or 412 if only a waiter was to be removed.
 	 */
 	static ResponseEntity<Object> forced(EndResult result) {
-		ReleaseResult releaseResult = (result == EndResult.DONE) ? ReleaseResult.RELEASED : ReleaseResult.GONE;
-		return released(releaseResult);
+		return switch (result) {
+			case DONE -> released(ReleaseResult.RELEASED);
+			case GONE -> released(ReleaseResult.GONE);
+			case HELD -> of(LockProblem.NOT_WAITING.because("It no longer waits, but holds the lock."));
+		};
 	}
 
 	/**

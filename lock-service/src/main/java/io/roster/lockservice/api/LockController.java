@@ -97,7 +97,9 @@ class LockController {
 					+ "of the owner or of its principal is enough. The field match has the owner's position in the "
 					+ "queue: position 0 is a holder.",
 					example = "billing-1") @RequestParam(required = false) @Nullable String owner,
-			@Parameter(description = "Like owner, and also return the locks with this text in their names.",
+			@Parameter(
+					description = "Like owner, but with words. Each word must be in the name of the lock, or of one of its "
+							+ "holders or waiters.",
 					example = "billing") @RequestParam(required = false) @Nullable String search,
 			@Parameter(
 					description = "The maximum number of locks, from 1 to 100000. By default all. If there are "

@@ -56,6 +56,11 @@ class OperatorController {
 			"detail":"A reason is needed: the holder receives it, and the audit trail records it. Correct the field and \
 			send the request again; nothing was changed.","field":"reason"}""";
 
+	private static final String NOT_WAITING = """
+			{"type":"urn:roster:problem:not-waiting","title":"The waiter has got the lock","status":412,\
+			"detail":"It no longer waits, but holds the lock. Nothing was changed. Revoke the lease, or release it \
+			by force, if the holder must lose the lock."}""";
+
 	private static final String WRONG_LIMIT = """
 			{"type":"urn:roster:problem:invalid-request","title":"The request is not valid","status":400,\
 			"detail":"limit is a number from 1 to 1000, and not '0'. Correct the field and send the request again; \
@@ -93,6 +98,31 @@ class OperatorController {
 					"Removing a holder or waiter requires force=true. To release a lease, use /leases/{lease}.");
 		}
 		return this.answers.respond(this.locks.forcePlace(lock, node, RevokeBody.requireReason(reason),
+				Requester.of(this.http).principal()), LeaseResponses::forced);
+	}
+
+	/**
+	 * Removes a waiter. The condition is a path and not a parameter, because a server
+	 * that does not know a parameter ignores it, and would remove a holder.
+	 */
+	@Operation(summary = "Remove a waiter, unless it has got the lock",
+			description = "For waiters with and without a lease. The queue of the lock shows the name of their "
+					+ "znode. A holder stays, and the answer is 412. The audit trail records the reason.")
+	@ApiResponse(responseCode = "200", description = "The place has ended, by this call (RELEASED) or before (GONE).",
+			content = @Content(mediaType = "application/json",
+					schema = @Schema(implementation = LeaseResponses.Released.class),
+					examples = @ExampleObject("{\"state\":\"RELEASED\"}")))
+	@ApiResponse(responseCode = "400", description = "The reason is missing.",
+			content = @Content(mediaType = "application/problem+json", examples = @ExampleObject(NO_REASON)))
+	@ApiResponse(responseCode = "412", description = "It holds the lock now. Nothing was changed.",
+			content = @Content(mediaType = "application/problem+json", examples = @ExampleObject(NOT_WAITING)))
+	@DeleteMapping("/locks/{lock}/waiters/{node}")
+	Object removeWaiter(@LockName @PathVariable String lock,
+			@Parameter(description = "The name of the znode of the waiter.",
+					example = "_c_9d3d7c11-7d0c-4a53-9c0e-6a2f6f1f3f12-lock-0000000008") @PathVariable String node,
+			@Parameter(description = "The reason. The audit trail records it.",
+					example = "deadlock") @RequestParam(required = false) @Nullable String reason) {
+		return this.answers.respond(this.locks.removeWaiter(lock, node, RevokeBody.requireReason(reason),
 				Requester.of(this.http).principal()), LeaseResponses::forced);
 	}
 

@@ -112,6 +112,16 @@ class LockServiceController {
 	}
 
 	/**
+	 * Forwards a request to remove a node only while it waits.
+	 */
+	@DeleteMapping("/locks/{lock}/waiters/{node}")
+	ResponseEntity<byte[]> removeWaiter(@PathVariable String lock, @PathVariable String node,
+			@RequestParam(defaultValue = "") String reason, HttpServletRequest request) {
+		return forward("DELETE", "/locks/" + encodeSegment("lock", lock) + "/waiters/" + encodeSegment("node", node)
+				+ "?reason=" + UriUtils.encode(reason, StandardCharsets.UTF_8), null, request);
+	}
+
+	/**
 	 * Responds with the problem {@code NO_LOCK_SERVICE} if no lock service is configured,
 	 * and with {@code LOCK_SERVICE_UNREACHABLE} for any other failure. The member
 	 * {@code gone} makes the failure critical for {@code roster status}.

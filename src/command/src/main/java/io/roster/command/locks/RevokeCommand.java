@@ -1,5 +1,6 @@
 package io.roster.command.locks;
 
+import java.net.HttpURLConnection;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,25 +43,43 @@ public final class RevokeCommand extends Subcommand implements Runnable {
 			description = "The reason, for the holder and the audit trail.")
 	String why = "";
 
-	@Option(names = "--force", description = "Do not wait for the holder: the next one gets the lock at once. "
+	@Option(names = "--force", description = "Do not wait for the holder: it loses the lock at once. "
 			+ "The old holder may still write. So this is safe only if the resource checks fencing tokens.")
 	boolean force;
 
+	@Option(names = "--waiter", description = "Remove LEASE from the queue at once, but only if it still waits. "
+			+ "If it has got the lock, change nothing, and exit with 1.")
+	boolean waiter;
+
 	@Override
 	public void run() {
+		if (this.waiter && (this.lease == null || this.force)) {
+			throw new Failure(Failure.USAGE, "--waiter needs the LEASE of the waiter, and excludes --force");
+		}
 		Api api = createApi();
 		JsonObject queueEntry = findQueueEntry(api);
 		String lease = queueEntry.getString("lease");
-		if (lease == null && !this.force) {
+		if (lease == null && !this.force && !this.waiter) {
 			throw new Failure(Failure.REFUSED, "the holder of " + this.lock
 					+ " has no lease, or you may not see it. A client of ZooKeeper can only be removed with --force");
 		}
-		JsonObject response = revokeOrRemove(api, pathOf(queueEntry));
+		JsonObject response = this.waiter ? removeWaiter(api, queueEntry) : revokeOrRemove(api, pathOf(queueEntry));
 		if (queueEntry.has(UNLISTED) && response.getString("state", "").equals("GONE")) {
 			requireInAuditTrail(api, queueEntry.getString("lease"));
 		}
 		terminal().printJson(response);
 		terminal().print(Terminal.escape(describeResult(queueEntry, response.getString("state", ""))));
+	}
+
+	private JsonObject removeWaiter(Api api, JsonObject queueEntry) {
+		String node = queueEntry.getString("node", queueEntry.getString("lease", ""));
+		String path = Locks.path(this.lock) + Api.path("/waiters/%s", node);
+		Api.Response response = api.call("DELETE", Api.withReason(path, this.why), null, Map.of());
+		if (response.status() == HttpURLConnection.HTTP_NOT_FOUND) {
+			throw new Failure(Failure.REFUSED,
+					"nothing was removed: the server is too old for --waiter. Try again when all servers are upgraded");
+		}
+		return response.requireSuccess();
 	}
 
 	private String pathOf(JsonObject queueEntry) {
@@ -105,7 +124,7 @@ public final class RevokeCommand extends Subcommand implements Runnable {
 			return "It had already ended.";
 		}
 		String text = queueEntry.getString("owner", "The lease") + ": " + state;
-		if (this.force) {
+		if (this.force || this.waiter) {
 			return text;
 		}
 		String remaining = "its TTL";

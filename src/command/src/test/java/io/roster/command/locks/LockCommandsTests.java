@@ -102,6 +102,22 @@ class LockCommandsTests {
 			.containsExactly("bob: RELEASED");
 	}
 
+	@Test
+	void aServerThatCannotCheckForAWaiterRemovesNothing() {
+		String removal = "DELETE " + LOCK + "/waiters/n2?reason=test";
+		this.server.answer("GET " + LOCK, "{'holders':[],'waiters':[{'lease':'l2','node':'n2'}]}");
+		this.server.answer(removal, 404, "{}".getBytes(StandardCharsets.UTF_8), Map.of());
+		this.server.run("revoke", NAME, "l2", "--waiter", "--why", "test").assertFailed(1, "too old");
+		assertThat(this.server.calls()).containsExactly("GET " + LOCK, removal);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "revoke a --why=test --waiter", "revoke a l2 --why=test --waiter --force" })
+	void aWaiterNeedsItsLeaseAndNoForce(String command) {
+		this.server.run(command.split(" ")).assertFailed(64, "--waiter needs");
+		assertThat(this.server.calls()).isEmpty();
+	}
+
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
 			[]                              | nobody holds

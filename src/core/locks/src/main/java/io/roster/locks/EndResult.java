@@ -13,6 +13,11 @@ public enum EndResult {
 	/**
 	 * There was no lease or place to end.
 	 */
-	GONE
+	GONE,
+
+	/**
+	 * Only a waiter was to be removed, but the place holds the lock. Nothing was changed.
+	 */
+	HELD
 
 }

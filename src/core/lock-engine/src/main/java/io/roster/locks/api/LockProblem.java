@@ -83,6 +83,12 @@ public enum LockProblem {
 					+ "Delete the znode if it remains afterwards."),
 
 	/**
+	 * The waiter that an operator wants to remove has got the lock.
+	 */
+	NOT_WAITING(412, "The waiter has got the lock",
+			"Nothing was changed. Revoke the lease, or release it by force, if the holder must lose the lock."),
+
+	/**
 	 * The lock has reached the maximum number of waiters.
 	 */
 	QUEUE_FULL(429, "Too many wait for the lock",

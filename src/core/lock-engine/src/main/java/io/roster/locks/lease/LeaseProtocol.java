@@ -453,8 +453,10 @@ public final class LeaseProtocol {
 		 *
 		 * @param request the operator's request
 		 * @param nodes all nodes of the lease
+		 * @param blockers the nodes of others that must still exist
 		 */
-		record EndByOperator(PendingRequest.End request, List<QueueNode> nodes) implements StoreStep {
+		record EndByOperator(PendingRequest.End request, List<QueueNode> nodes,
+				List<QueueNode> blockers) implements StoreStep {
 
 			/**
 			 * Returns one transaction with the change that ends each node. The audit
@@ -462,8 +464,11 @@ public final class LeaseProtocol {
 			 */
 			@Override
 			public StoreRequest.Commit toStoreRequest(Queues queues) {
-				return new StoreRequest.Commit(this.nodes.stream().map((node) -> createChange(queues, node)).toList(),
-						false);
+				List<Change> changes = new ArrayList<>();
+				this.blockers
+					.forEach((node) -> changes.add(new Change.Check(queues.path(node), StoreRequest.ANY_VERSION)));
+				this.nodes.forEach((node) -> changes.add(createChange(queues, node)));
+				return new StoreRequest.Commit(changes, false);
 			}
 
 			private Change createChange(Queues queues, QueueNode node) {

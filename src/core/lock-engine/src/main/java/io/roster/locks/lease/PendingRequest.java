@@ -516,6 +516,8 @@ public abstract sealed class PendingRequest<R> {
 
 		final boolean isForced;
 
+		final boolean isOnlyIfWaiting;
+
 		boolean isDone;
 
 		/**
@@ -527,11 +529,25 @@ public abstract sealed class PendingRequest<R> {
 		 * revoke the lease
 		 */
 		public End(String lock, String reason, @Nullable String operator, boolean isForced) {
+			this(lock, reason, operator, isForced, false);
+		}
+
+		private End(String lock, String reason, @Nullable String operator, boolean isForced, boolean isOnlyIfWaiting) {
 			super(List.of(), null, null, Duration.ZERO, EndResult.GONE, EndResult.GONE);
 			this.lock = lock;
 			this.reason = reason;
 			this.operator = operator;
 			this.isForced = isForced;
+			this.isOnlyIfWaiting = isOnlyIfWaiting;
+		}
+
+		/**
+		 * Creates the same request with the condition that the lease still waits for the
+		 * named lock.
+		 * @return the new request
+		 */
+		public End onlyIfWaiting() {
+			return new End(this.lock, this.reason, this.operator, this.isForced, true);
 		}
 
 	}

@@ -36,14 +36,35 @@ final class ReleaseRules {
 		if (!request.isSynced) {
 			return input.sync();
 		}
-		if (nodes.stream().noneMatch((node) -> node.lock().equals(request.lock))) {
+		QueueNode named = nodes.stream().filter((node) -> node.lock().equals(request.lock)).findFirst().orElse(null);
+		if (named == null) {
 			return Step.Answer.ended(request);
 		}
 		List<QueueNode> outdated = nodes.stream().filter((node) -> !node.isDataCurrent()).toList();
 		if (!outdated.isEmpty()) {
 			return input.read(outdated);
 		}
-		return new Step.EndByOperator(request, nodes);
+		if (request.isOnlyIfWaiting) {
+			return endIfWaiting(input, request, named);
+		}
+		return new Step.EndByOperator(request, nodes, List.of());
+	}
+
+	/**
+	 * A grant writes nothing to the waiter's node, so its version proves nothing.
+	 * Instead, the transaction requires the nodes that block it. If one of them is gone,
+	 * the transaction fails, and this rule decides again.
+	 */
+	private static Step endIfWaiting(RuleInput input, PendingRequest.End request, QueueNode node) {
+		List<String> outdated = input.outdatedLocks(List.of(node.lock()));
+		if (!outdated.isEmpty()) {
+			return new Step.Read(List.of(), outdated, null);
+		}
+		List<QueueNode> blockers = input.queue(node).blockersOf(node.name());
+		if (blockers.isEmpty()) {
+			return new Step.Answer<>(request, EndResult.HELD);
+		}
+		return new Step.EndByOperator(request, input.nodes(), blockers);
 	}
 
 	/**

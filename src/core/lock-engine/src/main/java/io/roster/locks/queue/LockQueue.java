@@ -274,6 +274,25 @@ public record LockQueue(String lock, long czxid, @Nullable LockConfig config, bo
 	}
 
 	/**
+	 * Returns the fewest nodes whose existence proves that the given node waits. They are
+	 * the nearest in front of it, which usually stay the longest.
+	 * @return the nodes, or an empty list if the given node does not wait
+	 */
+	public List<QueueNode> blockersOf(QueueNodeName name) {
+		if (holds(name) || !this.line.containsKey(name)) {
+			return List.of();
+		}
+		boolean joinsSharedHolders = permits() == 1 && name.shared();
+		return this.line.headMap(name, false)
+			.descendingMap()
+			.values()
+			.stream()
+			.filter((node) -> !(joinsSharedHolders && node.name().shared()))
+			.limit(permits())
+			.toList();
+	}
+
+	/**
 	 * Returns the nodes that have become holders since an earlier state, in queue order.
 	 * A new holder in front of a node that already held the lock is not included.
 	 * @param before the earlier state of the queue, or {@code null} if the queue is new

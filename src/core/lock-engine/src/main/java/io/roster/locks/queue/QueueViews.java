@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.roster.duration.Durations;
@@ -41,6 +42,8 @@ public final class QueueViews {
 		.thenComparing((lock) -> lock.task() != null || lock.holders() == 0)
 		.thenComparingInt((lock) -> -lock.holders())
 		.thenComparing(LockSummary::name);
+
+	private static final Pattern SPACES = Pattern.compile("\\s+", Pattern.UNICODE_CHARACTER_CLASS);
 
 	private final Queues queues;
 
@@ -78,22 +81,18 @@ public final class QueueViews {
 	 * Returns the summaries of the locks that match a search text, ignoring case.
 	 * @param owner the text to find in the owner or principal of any holder or waiter, or
 	 * {@code null} for all locks
-	 * @param searchLockNames whether a lock also matches if its name contains the text
+	 * @param searchLockNames whether the text consists of words, each of which may be in
+	 * another owner or principal, or in the name of the lock
 	 * @param limit the maximum number of locks. If more match, the result has the locks
 	 * with the longest waits, and the totals of all matches
 	 */
 	public LockList locks(@Nullable String owner, boolean searchLockNames, int limit) {
-		String searchText = (owner != null) ? owner.toLowerCase(Locale.ROOT) : null;
-		String lockSearchText = null;
-		if (searchLockNames && searchText != null) {
-			lockSearchText = LockNames.stored(searchText).toLowerCase(Locale.ROOT);
-		}
+		List<String> words = toSearchWords(owner, searchLockNames);
 		List<LockSummary> found = new ArrayList<>();
 		for (LockQueue queue : this.queues.locks().values()) {
-			LockSummary.Match match = (searchText != null) ? findClosestMatch(queue, searchText) : null;
-			boolean matchesLockName = lockSearchText != null && contains(queue.lock(), lockSearchText);
-			if (searchText == null || match != null || matchesLockName) {
-				found.add(summarize(queue, match));
+			if (words.stream()
+				.allMatch((word) -> (searchLockNames && isInName(queue, word)) || isInLine(queue, word))) {
+				found.add(summarize(queue, words.isEmpty() ? null : findClosestMatch(queue, words)));
 			}
 		}
 		if (found.size() <= limit) {
@@ -109,21 +108,49 @@ public final class QueueViews {
 				locks.stream().mapToInt(LockSummary::waiters).sum(), used.size() - locks.size());
 	}
 
-	private static LockSummary.@Nullable Match findClosestMatch(LockQueue queue, String searchText) {
+	private static List<String> toSearchWords(@Nullable String text, boolean hasWords) {
+		if (text == null) {
+			return List.of();
+		}
+		String lowerCase = text.toLowerCase(Locale.ROOT);
+		return hasWords ? SPACES.splitAsStream(lowerCase.strip()).toList() : List.of(lowerCase);
+	}
+
+	private static boolean isInName(LockQueue queue, String word) {
+		return contains(queue.lock(), LockNames.stored(word).toLowerCase(Locale.ROOT));
+	}
+
+	private static boolean isInLine(LockQueue queue, String word) {
+		return queue.line()
+			.values()
+			.stream()
+			.anyMatch((node) -> contains(node.owner(), word) || contains(node.principal(), word));
+	}
+
+	/**
+	 * The closest name has the most words, and is the shortest of those.
+	 */
+	private static LockSummary.@Nullable Match findClosestMatch(LockQueue queue, List<String> words) {
 		LockSummary.Match closest = null;
+		long mostWords = 0;
 		int position = 0;
 		for (QueueNode node : queue.line().values()) {
-			String name = contains(node.owner(), searchText) ? node.owner() : node.principal();
-			if (name != null && contains(name, searchText)) {
-				boolean isCloser = closest == null || name.length() < closest.owner().length();
-				if (isCloser) {
-					int reportedPosition = (position < queue.holders()) ? 0 : position;
-					closest = new LockSummary.Match(name, reportedPosition);
-				}
+			boolean isOwnerCloser = countWords(node.owner(), words) >= countWords(node.principal(), words);
+			String name = isOwnerCloser ? node.owner() : node.principal();
+			long count = countWords(name, words);
+			boolean isShorter = name != null && closest != null && name.length() < closest.owner().length();
+			if (name != null && (count > mostWords || (count == mostWords && isShorter))) {
+				int reportedPosition = (position < queue.holders()) ? 0 : position;
+				closest = new LockSummary.Match(name, reportedPosition);
+				mostWords = count;
 			}
 			position++;
 		}
 		return closest;
+	}
+
+	private static long countWords(@Nullable String name, List<String> words) {
+		return words.stream().filter((word) -> contains(name, word)).count();
 	}
 
 	private static boolean contains(@Nullable String name, String searchText) {

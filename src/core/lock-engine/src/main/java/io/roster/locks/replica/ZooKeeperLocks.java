@@ -340,7 +340,24 @@ public final class ZooKeeperLocks implements Locks {
 	 * answered as gone
 	 */
 	public CompletableFuture<EndResult> forcePlace(String lock, String node, String reason, @Nullable String operator) {
-		PendingRequest.End end = createEndRequest(lock, reason, operator, true);
+		return endPlace(lock, node, createEndRequest(lock, reason, operator, true));
+	}
+
+	/**
+	 * Removes a node like {@link #forcePlace}, but only while it waits for the lock.
+	 * @param lock the name of the lock
+	 * @param node the name of the znode, as shown in the view of the queue
+	 * @param reason the reason, for the audit trail
+	 * @param operator the principal of the operator, or {@code null} if unknown
+	 * @return a result that shows whether the node was removed, is gone, or holds the
+	 * lock
+	 */
+	public CompletableFuture<EndResult> removeWaiter(String lock, String node, String reason,
+			@Nullable String operator) {
+		return endPlace(lock, node, createEndRequest(lock, reason, operator, true).onlyIfWaiting());
+	}
+
+	private CompletableFuture<EndResult> endPlace(String lock, String node, PendingRequest.End end) {
 		QueueNodeName name = QueueNodeName.parse(node);
 		if (name == null) {
 			return CompletableFuture.completedFuture(EndResult.GONE);
@@ -461,7 +478,8 @@ public final class ZooKeeperLocks implements Locks {
 	 * Lists the matching locks that this replica knows, including idle ones.
 	 * @param owner text that an owner or a principal must contain, ignoring case, or
 	 * {@code null} for all locks
-	 * @param matchLockName whether a lock also matches if its name contains the text
+	 * @param matchLockName whether the text consists of words, each of which may also be
+	 * in the name of the lock
 	 * @param limit the maximum number of locks. If more match, those with the longest
 	 * waits are returned
 	 * @return the locks, ordered by name, or by longest wait if more than the limit match

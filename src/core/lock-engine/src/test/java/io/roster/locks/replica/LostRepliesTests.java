@@ -179,6 +179,25 @@ class LostRepliesTests {
 		return forced;
 	}
 
+	@Test
+	void aWaiterStaysIfItGetsTheLockWhileItsRemovalIsOnTheWay() {
+		String holder = foreignPlace("lock-");
+		CompletableFuture<AcquireResult> call = acquire(LONG);
+		this.connection.passAll();
+		CompletableFuture<EndResult> removal = this.replica.driver.submit(this.lease,
+				new PendingRequest.End(LOCK, "deadlock", null, true).onlyIfWaiting());
+		passUntil(() -> isSent("commit"));
+
+		MemoryConnection other = new MemoryConnection(this.ensemble, true);
+		other.znodes().delete("/locks/" + LOCK + "/" + holder);
+		other.passAll();
+		this.connection.passAll();
+
+		assertThat(removal).isCompletedWithValue(EndResult.HELD);
+		Results.held(call.getNow(null));
+		assertThat(places()).hasSize(1);
+	}
+
 	private String foreignPlace(String prefix) {
 		Znodes znodes = this.connection.znodes();
 		znodes.ensure("/locks/" + LOCK, ZnodeGrant.SHARED);

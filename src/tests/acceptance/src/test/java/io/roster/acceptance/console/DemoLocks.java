@@ -37,6 +37,13 @@ public final class DemoLocks {
 		assertThat(answer.status()).as(answer.body()).isIn(200, 202);
 	}
 
+	/** Takes a lock in the shared mode. */
+	void share(String lock, String owner) {
+		URI lease = this.service.resolve("/api/v1/locks/" + lock + "/leases/" + UUID.randomUUID());
+		Http.Answer answer = Http.put(lease, "{\"owner\":\"" + owner + "\",\"ttl\":\"1h\",\"mode\":\"SHARED\"}");
+		assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+	}
+
 	/** Stores the claim of a scheduled task. */
 	void claim(String lock, String due) {
 		URI lease = this.service.resolve("/api/v1/locks/" + lock + "/leases/" + UUID.randomUUID());
