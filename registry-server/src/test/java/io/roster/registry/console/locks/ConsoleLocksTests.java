@@ -166,6 +166,12 @@ class ConsoleLocksTests {
 	}
 
 	@Test
+	void anAnswerAboveTheLimitNamesTheSetting() throws Exception {
+		assertThat(this.api.get("/api/v1/lock-service/deadlocks").body()).contains("more than 65536 bytes",
+				"roster.console.lock-service-max-answer");
+	}
+
+	@Test
 	void allTabsShareOneLockStreamThatClosesWithTheLastTab() {
 		int before = this.opened.get();
 		List<EventReader> tabs = new ArrayList<>();
