@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.HasMetadata;
 import io.fabric8.kubernetes.api.model.NamespaceBuilder;
@@ -131,6 +132,16 @@ final class Cluster implements AutoCloseable {
 
 	/** A variable of a Deployment's first container, empty where it has none. */
 	String variable(String deployment, String name) {
+		return container(deployment).getEnv()
+			.stream()
+			.filter((variable) -> variable.getName().equals(name))
+			.map(EnvVar::getValue)
+			.findFirst()
+			.orElse("");
+	}
+
+	/** Returns a Deployment's first container. */
+	Container container(String deployment) {
 		return this.client.apps()
 			.deployments()
 			.inNamespace(this.namespace)
@@ -140,13 +151,7 @@ final class Cluster implements AutoCloseable {
 			.getTemplate()
 			.getSpec()
 			.getContainers()
-			.get(0)
-			.getEnv()
-			.stream()
-			.filter((variable) -> variable.getName().equals(name))
-			.map(EnvVar::getValue)
-			.findFirst()
-			.orElse("");
+			.getFirst();
 	}
 
 	/** Waits until all that the chart asks for is ready, and nothing else is left. */

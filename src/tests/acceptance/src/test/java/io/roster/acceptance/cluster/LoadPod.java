@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 
 import io.fabric8.kubernetes.api.model.ConfigMapBuilder;
+import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.EnvVar;
 import io.fabric8.kubernetes.api.model.EnvVarBuilder;
 import io.fabric8.kubernetes.api.model.Pod;
@@ -27,8 +28,8 @@ import tools.jackson.databind.json.JsonMapper;
 /**
  * A pod with the load. It runs in the cluster, and reaches the services as any
  * application there does: a connection that is forwarded from outside of it would end
- * with the pod that it leads to. ZooKeeper's image runs it, because every node that can
- * run the chart has it; the program comes by ConfigMaps.
+ * with the pod that it leads to. The lock service's image runs it, with the libraries of
+ * ZooKeeper's image, whose own Java is too old. The program comes by ConfigMaps.
  */
 final class LoadPod implements AutoCloseable {
 
@@ -37,12 +38,15 @@ final class LoadPod implements AutoCloseable {
 
 	private static final Duration BOUND = Duration.ofMinutes(4);
 
+	private static final String COPY_LIBRARIES = """
+			home=$(dirname "$(readlink -f "$(command -v zkServer.sh)")")/..
+			mkdir /tmp/lib && cp "$home"/lib/*.jar /tmp/lib""";
+
 	private static final String START = """
 			cat /program/* >/tmp/load.jar
 			echo "$TRUST_STORE" | base64 -d >/tmp/trusted.p12
 			echo "$KEY_STORE" | base64 -d >/tmp/shown.p12
-			home=$(dirname "$(readlink -f "$(command -v zkServer.sh)")")/..
-			libraries=$(ls "$home"/lib/*.jar | grep -v logback | tr '\\n' ':')
+			libraries=$(ls /tmp/lib/*.jar | grep -v logback | tr '\\n' ':')
 			exec java -Xmx160m -cp "/tmp/load.jar:$libraries" %s""".formatted(LoadProgram.class.getName());
 
 	private final Cluster cluster;
@@ -88,6 +92,8 @@ final class LoadPod implements AutoCloseable {
 	 */
 	static LoadPod start(Cluster cluster, String name, int pieces, List<EnvVar> targets, String avoid) {
 		PodSpec member = cluster.ensemble().getSpec().getTemplate().getSpec();
+		Container zooKeeper = member.getContainers().getFirst();
+		Container lockService = cluster.container("lock-service");
 		List<VolumeProjection> sources = IntStream.range(0, pieces)
 			.mapToObj(
 					(i) -> new VolumeProjectionBuilder().withNewConfigMap().withName(program(i)).endConfigMap().build())
@@ -105,11 +111,22 @@ final class LoadPod implements AutoCloseable {
 			.withImagePullSecrets(member.getImagePullSecrets())
 			.withSecurityContext(member.getSecurityContext())
 			.withAffinity(Placement.notOn(avoid))
+			.addNewInitContainer()
+			.withName("libraries")
+			.withImage(zooKeeper.getImage())
+			.withImagePullPolicy(zooKeeper.getImagePullPolicy())
+			.withSecurityContext(zooKeeper.getSecurityContext())
+			.withCommand("bash", "-c", COPY_LIBRARIES)
+			.addNewVolumeMount()
+			.withName("tmp")
+			.withMountPath("/tmp")
+			.endVolumeMount()
+			.endInitContainer()
 			.addNewContainer()
 			.withName("load")
-			.withImage(member.getContainers().get(0).getImage())
-			.withImagePullPolicy(member.getContainers().get(0).getImagePullPolicy())
-			.withSecurityContext(member.getContainers().get(0).getSecurityContext())
+			.withImage(lockService.getImage())
+			.withImagePullPolicy(lockService.getImagePullPolicy())
+			.withSecurityContext(zooKeeper.getSecurityContext())
 			.withCommand("bash", "-c", START)
 			.withEnv(targets)
 			// Without a request, it gets no CPU while other pods start.
