@@ -41,6 +41,8 @@ public final class StubServer implements AfterEachCallback {
 
 	private final Map<String, Answer> answers = new ConcurrentHashMap<>();
 
+	private final Map<String, Runnable> effects = new ConcurrentHashMap<>();
+
 	private final List<Request> requests = new CopyOnWriteArrayList<>();
 
 	private final HttpServer server;
@@ -108,12 +110,19 @@ public final class StubServer implements AfterEachCallback {
 		return changes.get(changes.size() - 1);
 	}
 
+	/** Runs the effect when the call arrives, for example to change later answers. */
+	public void onCall(String call, Runnable effect) {
+		this.effects.put(call, effect);
+	}
+
 	private void serve(HttpExchange exchange) throws IOException {
 		try (exchange) {
 			String call = exchange.getRequestMethod() + " "
 					+ exchange.getRequestURI().toString().replaceFirst("^/api/v1/", "/");
 			this.requests.add(new Request(call, exchange.getRequestHeaders(),
 					new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8)));
+			this.effects.getOrDefault(call, () -> {
+			}).run();
 			Answer answer = exchange.getRequestURI().getPath().startsWith("/api/v1/")
 					? this.answers.getOrDefault(call, NOT_FOUND) : NOT_FOUND;
 			if (!"mask".equals(exchange.getRequestHeaders().getFirst("Roster-Secrets"))) {

@@ -179,6 +179,18 @@ class ServiceCommandsTests {
 	}
 
 	@Test
+	void anInstanceIsDrainedWithAWarningIfAParallelDrainHasMadeItTheLast() {
+		String instances = "{'instances':[{'id':'a','status':'UP'},{'id':'b','status':'%s'}]}";
+		String checked = "PATCH /services/maps/instances/a?unlessLast=true";
+		this.server.answer("GET /services/maps", instances.formatted("UP"));
+		this.server.onCall(checked, () -> this.server.answer("GET /services/maps", instances.formatted("DRAINING")));
+		this.server.answer(checked, 412, "{'type':'urn:roster:problem:instances-changed'}");
+		this.server.answer("PATCH /services/maps/instances/a", "{'status':'DRAINING'}");
+		assertThat(this.server.run("drain", "maps", "a").out()).contains("maps a is DRAINING.",
+				"It was the last instance that was up.");
+	}
+
+	@Test
 	void jsonIsTheAnswerOfTheServer() throws Exception {
 		assertThat(this.server.run("--json", "services").json().getArray("services").getObject(0))
 			.isEqualTo(Map.of("name", "bikesvc", "instances", 3, "up", 2));
