@@ -254,7 +254,7 @@ public final class ConfigCommand extends Subcommand {
 		}
 		else {
 			ConfigEdit edit = new ConfigEdit(application, key, before, value);
-			result.putAll(options.dryRun ? preview(api, edit) : send(api, edit, found, options.why));
+			result.putAll(options.dryRun ? preview(api, edit) : send(api, edit, stored, options.why));
 			// Only the server knows what is secret, so its answer is printed.
 			shown = new ConfigEdit(application, key, before, result.getString(options.dryRun ? "after" : "value"));
 			shown.printDiff(terminal());
@@ -316,19 +316,9 @@ public final class ConfigCommand extends Subcommand {
 			.orElse(ConfigEdit.MASK);
 	}
 
-	/**
-	 * Returns the query that keeps a change from landing on another element of a list.
-	 */
-	private static String listCondition(JsonObject found, String key) {
-		String[] parts = key.split("\\[\\d+]", 2);
-		String version = (parts.length > 1) ? found.getObject("lists", new JsonObject()).getString(parts[0]) : null;
-		return (version != null) ? Api.path("?listVersion=%s", version) : "";
-	}
-
-	private static JsonObject send(Api api, ConfigEdit edit, JsonObject found, @Nullable String why) {
-		JsonObject stored = found.getObject("properties").getObject(edit.key());
+	private static JsonObject send(Api api, ConfigEdit edit, @Nullable JsonObject stored, @Nullable String why) {
 		String value = edit.value();
-		String path = Api.path("/config/%s/%s", edit.application(), edit.key()) + listCondition(found, edit.key());
+		String path = Api.path("/config/%s/%s", edit.application(), edit.key());
 		Map<String, String> preconditions = Map.of("If-None-Match", "*");
 		if (stored != null) {
 			preconditions = Map.of("If-Match", "\"" + stored.getString("version") + "\"");

@@ -239,16 +239,19 @@ class ConfigStepsTests {
 	}
 
 	@Test
-	void aChangeOfAnElementCarriesTheVersionOfItsList(@TempDir Path folder) throws Exception {
-		String changed = "{'detail':'The list has changed'}";
+	void aSingleChangeDoesNotConflictWithOtherElementsOfItsList() {
 		this.server.answer("GET /config/shop",
 				"{'properties':{'s[0]':{'value':'a','version':'7'}},'lists':{'s':'abc'}}");
-		this.server.answer("DELETE /config/shop/s%5B0%5D?listVersion=abc&reason=old", 412, changed);
-		this.server.run("config", "unset", "shop", "s[0]", "--why", "old").assertFailed(1, "The list has changed");
+		this.server.answer("PUT /config/shop/s%5B0%5D", "{'value':'b','version':'8'}");
+		assertThat(this.server.run("config", "set", "shop", "s[0]", "b", "--wait", "0s").out()).contains("Written.");
+		assertThat(this.server.lastChange().header("If-Match")).containsExactly("\"7\"");
+	}
 
+	@Test
+	void anImportCarriesTheVersionsOfItsLists(@TempDir Path folder) throws Exception {
 		this.server.answer("POST /config/shop/file/diff",
 				"{'changes':[{'key':'s[0]','value':'b'}],'lists':[{'name':'s','version':'abc'}]}");
-		this.server.answer("POST /config/shop", 412, changed);
+		this.server.answer("POST /config/shop", 412, "{'detail':'The list has changed'}");
 		Path file = Files.writeString(folder.resolve("shop.yml"), "s: [b]");
 		this.server.run("config", "import", "shop", file.toString()).assertFailed(1, "The list has changed");
 		assertThat(this.server.lastRequest().json().getArray("lists").getObject(0)).containsEntry("version", "abc");
