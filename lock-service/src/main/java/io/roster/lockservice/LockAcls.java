@@ -39,7 +39,7 @@ class LockAcls {
 		AclPlan plan = AclPlan.of(coordination.access()).withTree(properties.root(), ZnodeGrant.SHARED, 1);
 		AclKeeper keeper = new AclKeeper(coordination, plan);
 		this.subscription = locks.subscribeToZnodes(keeper.listener(LockAcls::mayBeGuessed));
-		CompletableFuture<AclKeeper.Summary> unused = keeper.converge();
+		var _ = keeper.converge();
 	}
 
 	private static boolean mayBeGuessed(String path) {

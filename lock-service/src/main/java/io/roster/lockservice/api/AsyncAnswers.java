@@ -80,7 +80,7 @@ class AsyncAnswers {
 		}
 		DeferredResult<ResponseEntity<Object>> deferred = new DeferredResult<>(NO_TIMEOUT);
 		deferred.onCompletion(requestEnded);
-		CompletableFuture<?> unused = response.thenAccept(deferred::setResult);
+		var _ = response.thenAccept(deferred::setResult);
 		return deferred;
 	}
 

@@ -110,8 +110,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 	public void onOpen(Session opened, EndpointConfig config) {
 		this.sender.setSession(opened);
 		try {
-			CompletableFuture<?> unused = this.limit.admit(this.caller.principal().orElse(null),
-					() -> this.closeFuture);
+			var _ = this.limit.admit(this.caller.principal().orElse(null), () -> this.closeFuture);
 		}
 		catch (ProblemException ex) {
 			// Close before any call is answered, so that the client falls back to HTTP.
@@ -191,7 +190,7 @@ final class CallConnection extends Endpoint implements MessageHandler.Partial<St
 		}
 		LeaseCallHandler.PendingCall pending = dispatch(call, route);
 		this.pendingCalls.add(pending);
-		CompletableFuture<?> unused = pending.response().thenAccept((response) -> {
+		var _ = pending.response().thenAccept((response) -> {
 			this.pendingCalls.remove(pending);
 			int status = response.getStatusCode().value();
 			if (status == HttpStatus.OK.value() && pending.lease() != null) {

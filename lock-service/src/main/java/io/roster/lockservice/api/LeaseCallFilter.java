@@ -206,7 +206,7 @@ class LeaseCallFilter extends HttpFilter {
 		void begin() {
 			this.asyncContext.setTimeout(0);
 			this.asyncContext.addListener(this);
-			CompletableFuture<?> unused = this.pending.response().thenAccept(this::sendResponse);
+			var _ = this.pending.response().thenAccept(this::sendResponse);
 		}
 
 		/**
@@ -256,8 +256,7 @@ class LeaseCallFilter extends HttpFilter {
 			}
 			this.stopMonitoring.run();
 			this.pending.interrupt();
-			CompletableFuture<?> unused = this.pending.response()
-				.thenAccept((answer) -> this.report.accept(answer.getStatusCode().value()));
+			var _ = this.pending.response().thenAccept((answer) -> this.report.accept(answer.getStatusCode().value()));
 		}
 
 		@Override

@@ -171,7 +171,7 @@ class LeaseCallHandler extends GracefulLifecycle {
 				(result) -> LeaseResponses.of(MultiLease.convertIfMultiLock(multiLock, result)), request.maxWait());
 		PendingCall pending = new PendingCall(request.lease(), response, outcome);
 		this.pendingAcquires.add(pending);
-		CompletableFuture<?> unused = pending.response().thenRun(() -> {
+		var _ = pending.response().thenRun(() -> {
 			this.pendingAcquires.remove(pending);
 			// If the response reports a timeout, the acquisition is still in progress.
 			pending.interrupt();

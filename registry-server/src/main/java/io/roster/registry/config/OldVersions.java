@@ -118,7 +118,7 @@ public class OldVersions {
 	@Scheduled(initialDelay = 10, fixedDelay = 10, timeUnit = TimeUnit.MINUTES)
 	void sweepNow() {
 		// If ZooKeeper is unreachable, the next run does the cleanup.
-		CompletableFuture<Void> unused = sweep(Instant.now());
+		var _ = sweep(Instant.now());
 	}
 
 	/**
@@ -143,7 +143,7 @@ public class OldVersions {
 					}
 				}
 				if (folders.isEmpty()) {
-					CompletableFuture<Reply> unused = znodes.delete(application.path());
+					var _ = znodes.delete(application.path());
 				}
 			}
 		}, this.threads::execute);
@@ -170,7 +170,7 @@ public class OldVersions {
 			operations.add(Op.setData(folder.path(), new byte[0], PropertyNodes.stat(folder).getVersion()));
 			operations.add(new ConfigRecord(null, null, null, null, null).toCreateOperation(key, znodes));
 		}
-		CompletableFuture<Reply> unused = znodes.commit(operations);
+		var _ = znodes.commit(operations);
 	}
 
 }

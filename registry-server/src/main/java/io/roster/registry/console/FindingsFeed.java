@@ -102,12 +102,11 @@ class FindingsFeed implements ConsoleFeed {
 			if (this.subscribers.isEmpty()) {
 				return;
 			}
-			CompletableFuture<?> unused = FindingsFeed.this.findings.inspect(source, this.authorization)
-				.thenAcceptAsync((report) -> {
-					FindingsFeed.this.thread.runAfter(source.interval(), () -> inspect(source));
-					this.reports.put(source, report);
-					publish();
-				}, FindingsFeed.this.thread);
+			var _ = FindingsFeed.this.findings.inspect(source, this.authorization).thenAcceptAsync((report) -> {
+				FindingsFeed.this.thread.runAfter(source.interval(), () -> inspect(source));
+				this.reports.put(source, report);
+				publish();
+			}, FindingsFeed.this.thread);
 		}
 
 		private void publish() {

@@ -106,8 +106,7 @@ class ServicesFeed implements ConsoleFeed {
 			if (event instanceof ServiceEvent.Added added) {
 				sendInstanceChange("added", event, added.instance());
 				if (ServicesFeed.this.clientStates.isIpAddressPending(added.instance())) {
-					CompletableFuture<Void> unused = ServicesFeed.this.clientStates.caughtUp()
-						.thenRun(() -> sendAgain(added));
+					var _ = ServicesFeed.this.clientStates.caughtUp().thenRun(() -> sendAgain(added));
 				}
 			}
 			else if (event instanceof ServiceEvent.Updated updated) {

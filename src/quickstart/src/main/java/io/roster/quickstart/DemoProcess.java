@@ -60,7 +60,7 @@ record DemoProcess(String name, Process process, Path log, PidFile pidFile) {
 	 * file is deleted first.
 	 */
 	void onExit(Consumer<DemoProcess> listener) {
-		CompletableFuture<?> unused = this.process.onExit().thenAccept((ended) -> {
+		var _ = this.process.onExit().thenAccept((ended) -> {
 			try {
 				this.pidFile.delete();
 			}

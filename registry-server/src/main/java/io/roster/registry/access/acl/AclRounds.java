@@ -45,7 +45,7 @@ class AclRounds {
 	 */
 	@Scheduled(fixedDelayString = "${roster.zookeeper.acl-interval:10m}", initialDelay = 0)
 	void checkAllAcls() {
-		CompletableFuture<AclKeeper.Summary> unused = this.keeper.converge();
+		var _ = this.keeper.converge();
 	}
 
 	/**

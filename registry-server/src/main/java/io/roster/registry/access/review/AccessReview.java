@@ -85,7 +85,7 @@ class AccessReview {
 	}
 
 	private void logZnodeWarnings() {
-		var unused = this.znodes.findings().thenAccept(this::logOnce);
+		var _ = this.znodes.findings().thenAccept(this::logOnce);
 	}
 
 	private void logOnce(List<Finding> findings) {

@@ -235,7 +235,7 @@ class ConsulPeerSync implements AutoCloseable {
 		}
 		for (String id : List.copyOf(this.exported.keySet())) {
 			if (!local.containsKey(id)) {
-				String unused = agent.put("/v1/agent/service/deregister/" + ConsulPeer.encode(id), "");
+				var _ = agent.put("/v1/agent/service/deregister/" + ConsulPeer.encode(id), "");
 				this.exported.remove(id);
 			}
 		}

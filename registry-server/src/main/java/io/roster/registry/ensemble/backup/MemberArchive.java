@@ -103,7 +103,7 @@ final class MemberArchive {
 			throws IOException {
 		LogContinuity continuity = new LogContinuity(fileNames);
 		FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
-		try (Closeable unused = files::close) {
+		try (Closeable _ = files::close) {
 			files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> {
 				requireHeap(availableBytes,
 						tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount());

@@ -81,8 +81,7 @@ final class ElectionRecords implements AutoCloseable {
 	 */
 	void flush() {
 		this.pending.forEach((epoch, election) -> {
-			CompletableFuture<Void> unused = this.journal
-				.write("%010d".formatted(epoch), this.json.writeValueAsBytes(election))
+			var _ = this.journal.write("%010d".formatted(epoch), this.json.writeValueAsBytes(election))
 				.thenAccept((reply) -> {
 					if (reply.isDone() || reply.outcome() == RequestOutcome.EXISTS) {
 						this.pending.remove(epoch);

@@ -141,7 +141,7 @@ final class MemberChanges {
 		else {
 			write = znodes.createOp(CHANGES, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
 		}
-		CompletableFuture<Void> unused = znodes.commit(List.of(write), Map.of(ROOT, ZnodeGrant.PRIVATE))
+		var _ = znodes.commit(List.of(write), Map.of(ROOT, ZnodeGrant.PRIVATE))
 			.thenAccept((reply) -> onWriteCompleted(observed, reply));
 	}
 

@@ -91,7 +91,7 @@ final class MemberReports {
 			changes.add(Op.delete(path, Znodes.ANY_VERSION));
 		}
 		changes.add(znodes.createOp(path, data, ZnodeGrant.PRIVATE, CreateMode.EPHEMERAL));
-		var unused = znodes.commit(changes, Map.of(this.mirror.root(), ZnodeGrant.PRIVATE)).thenAccept((reply) -> {
+		var _ = znodes.commit(changes, Map.of(this.mirror.root(), ZnodeGrant.PRIVATE)).thenAccept((reply) -> {
 			if (!reply.isDone()) {
 				log.debug("{} was not written", path, reply.failure());
 			}

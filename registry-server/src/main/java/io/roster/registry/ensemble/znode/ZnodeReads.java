@@ -48,7 +48,7 @@ class ZnodeReads {
 	DeferredResult<ResponseEntity<ZnodeView>> respond(Supplier<CompletableFuture<ZnodeView>> read) {
 		DeferredResult<ResponseEntity<ZnodeView>> response = new DeferredResult<>();
 		Runnable task = () -> {
-			CompletableFuture<?> unused = read.get().handle((znode, failure) -> {
+			var _ = read.get().handle((znode, failure) -> {
 				if (failure != null) {
 					return response.setErrorResult(failure);
 				}

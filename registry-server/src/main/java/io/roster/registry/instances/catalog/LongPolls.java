@@ -65,8 +65,7 @@ public class LongPolls extends GracefulLifecycle {
 			Function<Runnable, Subscription> subscribe, Supplier<T> responseSupplier) {
 		DeferredResult<T> result = new DeferredResult<>(wait.plus(RESPONSE_TIMEOUT).toMillis());
 		CompletableFuture<Void> end = new CompletableFuture<>();
-		CompletableFuture<Void> unused = this.limit.admit(Caller.of(request).flatMap(Caller::principal).orElse(null),
-				() -> end);
+		var _ = this.limit.admit(Caller.of(request).flatMap(Caller::principal).orElse(null), () -> end);
 		Runnable finish = () -> end.complete(null);
 		this.openPolls.add(finish);
 		Runnable unregisterConnection = this.connections.add(request, finish);

@@ -76,7 +76,7 @@ final class CallThreads implements AutoCloseable {
 		}
 		catch (Error ex) {
 			log.error("No thread could be started for the check of an instance", ex);
-			ScheduledFuture<?> unused = this.timer.schedule(() -> startCalls(), 1, TimeUnit.SECONDS);
+			var _ = this.timer.schedule(() -> startCalls(), 1, TimeUnit.SECONDS);
 		}
 	}
 

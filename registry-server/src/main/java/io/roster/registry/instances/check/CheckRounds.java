@@ -479,7 +479,7 @@ final class CheckRounds implements SmartLifecycle {
 		private void storeResult(ProbeResult result) {
 			String id = this.check.id();
 			Predicate<HealthCheck> isThis = (each) -> each.id().equals(id) && this.probe.equals(each.probe());
-			CompletableFuture<Void> unused = CheckRounds.this.registrations
+			var _ = CheckRounds.this.registrations
 				.reportCheckResult(this.registrationId, isThis, result.state(), result.output())
 				.whenComplete((done, failure) -> {
 					if (failure == null) {

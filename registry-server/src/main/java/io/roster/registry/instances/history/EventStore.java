@@ -350,17 +350,16 @@ final class EventStore {
 	private void commit(Znodes znodes, List<Op> ops, String action, Runnable onSuccess) {
 		this.busy = true;
 		// If the root is missing and cannot be created, the reply contains the reason.
-		CompletableFuture<Void> unused = znodes.commit(ops, Map.of(ROOT, ZnodeGrant.PRIVATE))
-			.thenAccept((reply) -> this.thread.execute(() -> {
-				this.busy = false;
-				if (reply.isDone()) {
-					onSuccess.run();
-				}
-				else if (reply.outcome() != RequestOutcome.NO_NODE && reply.outcome() != RequestOutcome.EXISTS) {
-					// These two outcomes mean that another replica does the same work.
-					postponeAfterFailure(action, reply);
-				}
-			}));
+		var _ = znodes.commit(ops, Map.of(ROOT, ZnodeGrant.PRIVATE)).thenAccept((reply) -> this.thread.execute(() -> {
+			this.busy = false;
+			if (reply.isDone()) {
+				onSuccess.run();
+			}
+			else if (reply.outcome() != RequestOutcome.NO_NODE && reply.outcome() != RequestOutcome.EXISTS) {
+				// These two outcomes mean that another replica does the same work.
+				postponeAfterFailure(action, reply);
+			}
+		}));
 	}
 
 	/**

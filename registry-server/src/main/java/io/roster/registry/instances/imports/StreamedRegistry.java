@@ -177,7 +177,7 @@ final class StreamedRegistry implements RemoteRegistry {
 				return HttpResponse.BodySubscribers.discarding();
 			});
 			this.responseFuture = sent;
-			CompletableFuture<?> unused = sent.whenComplete((response, failure) -> {
+			var _ = sent.whenComplete((response, failure) -> {
 				if (failure != null) {
 					fail(this, failure.toString());
 				}

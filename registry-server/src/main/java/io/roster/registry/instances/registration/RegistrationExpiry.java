@@ -297,7 +297,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 		String id = RegistrationRecord.id(due.path());
 		Predicate<HealthCheck> isTimedOut = (check) -> check.id().equals(due.check()) && check.reports() == due.state()
 				&& !check.fails();
-		CompletableFuture<Void> unused = this.registrations
+		var _ = this.registrations
 			.reportCheckResult(id, isTimedOut, HealthCheck.State.CRITICAL, HealthCheck.TIMEOUT_OUTPUT)
 			.whenComplete((done, failure) -> {
 				if (failure != null) {
@@ -310,7 +310,7 @@ final class RegistrationExpiry implements RegistrationListener, AutoCloseable {
 	private void expire(Deadline due) {
 		StoredRegistration found = this.table.findInMirrors(due.path());
 		RegistrationPlan plan = found.planExpiry(due.version(), this.table.findByAddress(found.address()));
-		CompletableFuture<Void> unused = RegistrationWriter.commit(this.table.znodes(), plan)
+		var _ = RegistrationWriter.commit(this.table.znodes(), plan)
 			.thenAccept((reply) -> this.thread.execute(() -> handleExpiryReply(due, found, reply)));
 	}
 

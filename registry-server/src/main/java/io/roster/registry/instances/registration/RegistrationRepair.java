@@ -111,7 +111,7 @@ final class RegistrationRepair {
 				// be lost at any moment.
 				this.pendingRepairs.put(recordPath, new PendingRepair(candidate.missing, now + REPAIR_DELAY_NANOS));
 				Znodes znodes = this.table.znodes();
-				CompletableFuture<Void> unused = new RegistrationLookup(this.table, recordPath).fetch(znodes)
+				var _ = new RegistrationLookup(this.table, recordPath).fetch(znodes)
 					.thenAccept((found) -> repair(znodes, found, candidate.missing));
 			}
 		}
@@ -149,7 +149,7 @@ final class RegistrationRepair {
 				ops.add(Op.delete(path, StoredRegistration.version(record)));
 			}
 		}
-		CompletableFuture<Void> unused = znodes.commit(ops).thenAccept((reply) -> {
+		var _ = znodes.commit(ops).thenAccept((reply) -> {
 			if (reply.isDone()) {
 				log.warn("A znode of the registration {} was deleted externally. Repaired: {}", found.recordPath(),
 						reply.nodes().stream().map(Node::path).distinct().toList());

@@ -249,7 +249,7 @@ public final class Registrations {
 	}
 
 	private void withdrawIfUnconfirmed(String recordPath, CompletableFuture<?> response) {
-		CompletableFuture<?> unused = response.whenComplete((done, failure) -> {
+		var _ = response.whenComplete((done, failure) -> {
 			boolean isReplyLost = failure instanceof KeeperException ex
 					&& RequestOutcome.of(ex.code()) == RequestOutcome.LOST;
 			if (failure instanceof TimeoutException || isReplyLost) {

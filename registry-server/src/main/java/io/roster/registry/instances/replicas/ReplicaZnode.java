@@ -105,8 +105,7 @@ final class ReplicaZnode {
 		this.ownNames.add(znodeName);
 		Op create = znodes.createOp(this.replicas.child(znodeName), this.data, ZnodeGrant.PRIVATE,
 				CreateMode.EPHEMERAL);
-		CompletableFuture<Void> unused = znodes
-			.commit(List.of(create), Map.of(this.replicas.root(), ZnodeGrant.PRIVATE))
+		var _ = znodes.commit(List.of(create), Map.of(this.replicas.root(), ZnodeGrant.PRIVATE))
 			.thenAccept((reply) -> afterJoin(znodeName, reply));
 	}
 
@@ -143,7 +142,7 @@ final class ReplicaZnode {
 		if (znodes.session() == 0 || writes.isEmpty() || this.writing.getAndSet(true)) {
 			return;
 		}
-		CompletableFuture<Void> unused = znodes.commit(writes).thenAccept((reply) -> {
+		var _ = znodes.commit(writes).thenAccept((reply) -> {
 			long pauseMillis = PAUSE_MILLIS;
 			if (reply.outcome() == RequestOutcome.REFUSED) {
 				log.debug("The state of this replica was not written", reply.failure());

@@ -87,7 +87,7 @@ public class ReportNodes {
 	 * have created some of them.
 	 */
 	private static void create(Znodes znodes, String path, ZnodeGrant grant) {
-		CompletableFuture<Reply> unused = znodes.create(path, new byte[0], grant, CreateMode.PERSISTENT);
+		var _ = znodes.create(path, new byte[0], grant, CreateMode.PERSISTENT);
 	}
 
 	@PreDestroy

@@ -149,7 +149,7 @@ public final class Coordination implements AutoCloseable {
 		this.client.getConnectionStateListenable().addListener(this.connectionListener);
 		this.connection.recordInitialState();
 		long tick = Math.max(1, this.options.heartbeat().toNanos() / TICKS_PER_HEARTBEAT);
-		ScheduledFuture<?> unused = this.thread.scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.NANOSECONDS);
+		var _ = this.thread.scheduleWithFixedDelay(this::tick, tick, tick, TimeUnit.NANOSECONDS);
 	}
 
 	/**

@@ -201,7 +201,7 @@ public final class ReportNode {
 	private void retryLater() {
 		if (this.retry.isDone()) {
 			this.retry = Timeouts.completeAfter(Duration.ofMinutes(RETRY_MINUTES), new CompletableFuture<>(), true);
-			CompletableFuture<Void> unused = this.retry.thenAccept(this::republishIf);
+			var _ = this.retry.thenAccept(this::republishIf);
 		}
 	}
 

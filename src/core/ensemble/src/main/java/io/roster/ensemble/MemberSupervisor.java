@@ -124,8 +124,8 @@ public final class MemberSupervisor implements AutoCloseable {
 			close();
 			throw toStartException(ex);
 		}
-		var unused = this.scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(),
-				CHECK_INTERVAL.toMillis(), TimeUnit.MILLISECONDS);
+		var _ = this.scheduler.scheduleWithFixedDelay(this::check, CHECK_INTERVAL.toMillis(), CHECK_INTERVAL.toMillis(),
+				TimeUnit.MILLISECONDS);
 	}
 
 	/**

@@ -111,7 +111,7 @@ final class Stubs {
 
 	private void awaitListed(String id, Optional<InstanceStatus> status) {
 		CompletableFuture<Boolean> seen = new CompletableFuture<>();
-		try (Subscription unused = this.directory.subscribe(this.service, (event) -> {
+		try (Subscription _ = this.directory.subscribe(this.service, (event) -> {
 			if (listedStatus(id).equals(status)) {
 				seen.complete(true);
 			}

@@ -125,15 +125,15 @@ public final class AclKeeper {
 	private void watchMissingChroot(ZooKeeper handle) {
 		handle.exists("/", false, (rc, path, context, stat) -> {
 			if (Code.get(rc) == Code.NONODE) {
-				handle.exists("/", this.chrootWatcher,
-						(code, at, unused, currentStat) -> convergeIf(currentStat != null), null);
+				handle.exists("/", this.chrootWatcher, (code, at, _, currentStat) -> convergeIf(currentStat != null),
+						null);
 			}
 		}, null);
 	}
 
 	private void convergeIf(boolean isDue) {
 		if (isDue) {
-			CompletableFuture<Summary> unused = converge();
+			var _ = converge();
 		}
 	}
 
@@ -161,7 +161,7 @@ public final class AclKeeper {
 
 	private void onEvent(MirrorEvent event, Predicate<String> pathFilter) {
 		if (event instanceof MirrorEvent.Synced synced && (this.fullScanNeeded || synced.rebuilt())) {
-			CompletableFuture<Summary> unused = converge();
+			var _ = converge();
 			return;
 		}
 		List<String> created = event.changes()
@@ -171,7 +171,7 @@ public final class AclKeeper {
 			.filter(pathFilter)
 			.toList();
 		if (!created.isEmpty()) {
-			CompletableFuture<Summary> unused = scan(created, false);
+			var _ = scan(created, false);
 		}
 	}
 

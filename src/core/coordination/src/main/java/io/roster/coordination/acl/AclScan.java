@@ -129,7 +129,7 @@ final class AclScan {
 	}
 
 	private void unlessShared(String path, @Nullable Stat stat, Runnable step) {
-		CompletableFuture<?> unused = findShared().whenComplete((isShared, failure) -> {
+		var _ = findShared().whenComplete((isShared, failure) -> {
 			if (failure != null) {
 				this.done.completeExceptionally(failure);
 			}

@@ -52,8 +52,7 @@ public final class TaskThread implements Executor, AutoCloseable {
 	 * @param pause the delay between the end of one run and the start of the next
 	 */
 	public void repeat(Runnable task, Duration pause) {
-		ScheduledFuture<?> unused = this.thread.scheduleWithFixedDelay(() -> run(task), 0, pause.toNanos(),
-				TimeUnit.NANOSECONDS);
+		var _ = this.thread.scheduleWithFixedDelay(() -> run(task), 0, pause.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	/**
@@ -62,7 +61,7 @@ public final class TaskThread implements Executor, AutoCloseable {
 	 * @param task the task
 	 */
 	public void runAfter(Duration delay, Runnable task) {
-		ScheduledFuture<?> unused = this.thread.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
+		var _ = this.thread.schedule(() -> run(task), delay.toNanos(), TimeUnit.NANOSECONDS);
 	}
 
 	private void run(Runnable task) {

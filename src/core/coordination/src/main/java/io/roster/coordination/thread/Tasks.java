@@ -36,7 +36,7 @@ public final class Tasks {
 	 */
 	public static <T> CompletableFuture<T> withCause(CompletableFuture<T> task) {
 		CompletableFuture<T> unwrapped = new CompletableFuture<>();
-		CompletableFuture<T> unused = task.whenComplete((result, failure) -> {
+		var _ = task.whenComplete((result, failure) -> {
 			if (failure == null) {
 				unwrapped.complete(result);
 			}

@@ -31,7 +31,7 @@ public final class CommitWindow {
 	 */
 	public static void makeRoom(Znodes znodes, String path, int bytes) {
 		for (int i = 0; i < bytes / BYTES_PER_TRANSACTION; i++) {
-			CompletableFuture<?> unused = znodes.commit(List.of(Op.check(path, Znodes.ANY_VERSION)));
+			var _ = znodes.commit(List.of(Op.check(path, Znodes.ANY_VERSION)));
 		}
 	}
 

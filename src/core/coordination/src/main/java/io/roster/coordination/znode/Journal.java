@@ -96,7 +96,7 @@ public final class Journal implements AutoCloseable {
 		Znodes session = this.znodes.get();
 		if (this.mirror.snapshot().node(this.mirror.root()).isEmpty()) {
 			// ZooKeeper processes this request before the caller's transaction.
-			CompletableFuture<Reply> unused = session.ensure(this.mirror.root(), ZnodeGrant.PRIVATE);
+			var _ = session.ensure(this.mirror.root(), ZnodeGrant.PRIVATE);
 		}
 		return session.createOp(this.mirror.child(prefix), data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT_SEQUENTIAL);
 	}
@@ -149,7 +149,7 @@ public final class Journal implements AutoCloseable {
 	private void deleteTogether(List<Node> records) {
 		Znodes session = this.znodes.get();
 		List<Op> deletes = records.stream().map((record) -> Op.delete(record.path(), Znodes.ANY_VERSION)).toList();
-		CompletableFuture<Void> unused = session.commit(deletes).thenAccept((reply) -> {
+		var _ = session.commit(deletes).thenAccept((reply) -> {
 			// One record that is gone or cannot be deleted must not keep the others.
 			if (deletes.size() > 1 && !reply.isDone() && reply.outcome() != RequestOutcome.LOST) {
 				for (Node record : records) {

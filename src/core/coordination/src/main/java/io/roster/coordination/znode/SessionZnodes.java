@@ -106,7 +106,7 @@ final class SessionZnodes implements Znodes {
 		CompletableFuture<Void> change = new CompletableFuture<>();
 		Request<Reply> setWatch = (zk, reply) -> zk.exists(path, (event) -> change.complete(null),
 				(rc, at, context, stat) -> reply.accept(toReply(rc, path, List::of)), null);
-		CompletableFuture<Void> unused = execute(setWatch).thenAccept((reply) -> {
+		var _ = execute(setWatch).thenAccept((reply) -> {
 			if (!reply.isDone()) {
 				change.complete(null);
 			}

@@ -226,7 +226,7 @@ public final class Directory implements AutoCloseable {
 	}
 
 	private void watchService(String service) {
-		CompletableFuture<Void> unused = getOrCreatePendingRead(service);
+		var _ = getOrCreatePendingRead(service);
 		this.roots.forEach((root) -> root.mirror().read(service));
 	}
 

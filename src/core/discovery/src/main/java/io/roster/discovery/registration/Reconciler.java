@@ -299,8 +299,7 @@ final class Reconciler {
 		pause(this.retryBackoff.nextDelay());
 		if (this.conflictingNodeWatch.isDone()) {
 			this.conflictingNodeWatch = znodes.awaitChange(path);
-			CompletableFuture<Void> unused = this.conflictingNodeWatch
-				.thenRun(() -> this.tasks.run(() -> onNodeDeleted(path)));
+			var _ = this.conflictingNodeWatch.thenRun(() -> this.tasks.run(() -> onNodeDeleted(path)));
 		}
 	}
 

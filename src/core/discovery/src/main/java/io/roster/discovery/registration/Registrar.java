@@ -163,8 +163,7 @@ public final class Registrar implements AutoCloseable {
 		Registration registration = new Registration(writer, desiredData, reconcilers, this.tasks,
 				this.confirmationTimeout);
 		this.registrations.add(registration);
-		CompletableFuture<Void> unused = registration.deregistered()
-			.thenRun(() -> this.registrations.remove(registration));
+		var _ = registration.deregistered().thenRun(() -> this.registrations.remove(registration));
 		this.tasks.runHereIfIdle(() -> reconcilers.forEach(Reconciler::reconcile));
 		return registration;
 	}
@@ -202,7 +201,7 @@ public final class Registrar implements AutoCloseable {
 	public void requireValid(String service, InstanceData data, RegistrationOptions options) {
 		InstanceWriter writer = new InstanceWriter(ServiceName.requireValid(service), options.instanceId(),
 				this.clock.instant(), UriSpec.parse(options.uriSpec()));
-		byte[] unused = writer.serialize(data.withStatus(InstanceStatus.OUT_OF_SERVICE));
+		var _ = writer.serialize(data.withStatus(InstanceStatus.OUT_OF_SERVICE));
 	}
 
 	/**

@@ -64,8 +64,7 @@ final class ZnodeCalls {
 		this.pendingRequest = reply;
 		this.session = znodes.session();
 		this.replyLost = false;
-		CompletableFuture<Void> unused = reply
-			.thenAccept((answer) -> this.tasks.run(() -> onReply(reply, answer, handler)));
+		var _ = reply.thenAccept((answer) -> this.tasks.run(() -> onReply(reply, answer, handler)));
 	}
 
 	private void onReply(CompletableFuture<Reply> request, Reply reply, Consumer<Reply> handler) {

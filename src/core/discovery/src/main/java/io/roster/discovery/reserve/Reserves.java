@@ -81,7 +81,7 @@ public final class Reserves implements AutoCloseable {
 	private synchronized Mirror getOrCreateMirror() {
 		if (this.mirror == null) {
 			this.mirror = this.coordination.mirror(ReserveFormat.ROOT, MirrorOptions.subtreesOnDemand());
-			Subscription unused = this.mirror.subscribe(this::onEvent);
+			Subscription _ = this.mirror.subscribe(this::onEvent);
 		}
 		return this.mirror;
 	}

@@ -68,7 +68,7 @@ public final class Greeter implements AutoCloseable {
 			if (server.id() != memberId) {
 				PeerContact contact = new PeerContact(server, ticker);
 				this.contacts.add(contact);
-				var unused = this.senders.scheduleWithFixedDelay(() -> contactPeer(contact), 0, INTERVAL.toMillis(),
+				var _ = this.senders.scheduleWithFixedDelay(() -> contactPeer(contact), 0, INTERVAL.toMillis(),
 						TimeUnit.MILLISECONDS);
 			}
 		}

@@ -52,7 +52,7 @@ public final class SignOuts implements AutoCloseable {
 		this.mirror.subscribe((event) -> {
 			if (event instanceof MirrorEvent.Synced) {
 				this.pendingIds.forEach((id) -> {
-					CompletableFuture<Reply> unused = write(id);
+					var _ = write(id);
 				});
 			}
 		});
@@ -93,7 +93,7 @@ public final class SignOuts implements AutoCloseable {
 		this.pendingIds.removeIf((id) -> Session.endOf(id).isBefore(cutoff));
 		for (Node node : this.mirror.snapshot().children(ROOT)) {
 			if (Session.endOf(node.name()).isBefore(cutoff)) {
-				CompletableFuture<Reply> unused = Znodes.inStepWith(this.mirror).delete(node.path());
+				var _ = Znodes.inStepWith(this.mirror).delete(node.path());
 			}
 		}
 	}

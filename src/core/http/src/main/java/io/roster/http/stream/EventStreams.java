@@ -111,7 +111,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		Optional<Caller> caller = Caller.of(this.request);
 		String principal = caller.flatMap(Caller::principal).orElse(null);
 		try {
-			CompletableFuture<Void> unused = this.limit.admit(principal, () -> ended);
+			var _ = this.limit.admit(principal, () -> ended);
 		}
 		catch (ProblemException ex) {
 			// The client opened the connection only for this stream.
@@ -135,7 +135,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 			// Avoids chunks, so ending the stream writes nothing that could fail.
 			this.response.setHeader(HttpHeaders.CONNECTION, "close");
 			Runnable stopProbing = this.connections.add(this.request, stream::end);
-			CompletableFuture<Void> unused = ended.thenRun(stopProbing);
+			var _ = ended.thenRun(stopProbing);
 		}
 		Runnable begin = () -> stream.begin(new EmitterOutput(emitter, this.json));
 		AfterFilters.register(this.request, () -> ProbedHttpProtocol.afterDispatch(begin));
@@ -152,7 +152,7 @@ public final class EventStreams extends GracefulLifecycle implements AutoCloseab
 		}
 		Runnable unsubscribe = source.subscribe(stream::send);
 		this.streams.put(stream, subscriber);
-		CompletableFuture<Void> unused = ended.thenRun(() -> {
+		var _ = ended.thenRun(() -> {
 			unsubscribe.run();
 			this.streams.remove(stream);
 			stream.abandon();

@@ -55,7 +55,7 @@ public abstract class GracefulLifecycle implements SmartLifecycle {
 	public void stop(Runnable callback) {
 		this.stopping = true;
 		this.running = false;
-		CompletableFuture<?> unused = CompletableFuture.allOf(endAll().toArray(CompletableFuture<?>[]::new))
+		var _ = CompletableFuture.allOf(endAll().toArray(CompletableFuture<?>[]::new))
 			.orTimeout(STOP_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)
 			.whenComplete((done, failure) -> callback.run());
 	}

@@ -155,7 +155,7 @@ public final class OpenRequestLimit {
 		acquire(principal);
 		try {
 			CompletableFuture<T> outcome = request.get();
-			CompletableFuture<T> unused = outcome.whenComplete((result, failure) -> release(principal));
+			var _ = outcome.whenComplete((result, failure) -> release(principal));
 			return outcome;
 		}
 		catch (RuntimeException | Error ex) {

@@ -33,7 +33,7 @@ public record LockOptions(String root, int fencingEpoch, Duration answerWithin, 
 			throw new IllegalArgumentException(
 					"the locks live below a znode of their own, such as /locks, not below /");
 		}
-		FencingFloor unused = new FencingFloor(fencingEpoch, 0);
+		var _ = new FencingFloor(fencingEpoch, 0);
 	}
 
 	/**

@@ -110,7 +110,7 @@ final class QueueReader implements NodeReader {
 	 */
 	CompletableFuture<LockList> locks(@Nullable String owner, boolean matchLockName, int limit) {
 		return readAndBuildView((views) -> views.unreadLeaseNodes(owner != null), null, Function.identity())
-			.thenCompose((unused) -> readAndBuildView(QueueViews::unreadWaitersBehindStandbys, "",
+			.thenCompose((_) -> readAndBuildView(QueueViews::unreadWaitersBehindStandbys, "",
 					(views) -> views.locks(owner, matchLockName, limit)));
 	}
 

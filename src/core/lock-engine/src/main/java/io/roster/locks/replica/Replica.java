@@ -224,7 +224,7 @@ final class Replica {
 			SerialExecutor.Timer deadline = schedule(this.options.answerWithin(),
 					() -> call.completeExceptionally(LocksUnavailableException
 						.because("the ensemble did not answer in time; whether it did what was asked is not known")));
-			CompletableFuture<T> unused = call.whenComplete((result, failure) -> deadline.cancel());
+			var _ = call.whenComplete((result, failure) -> deadline.cancel());
 			body.accept(call);
 		});
 		return answer;

@@ -64,7 +64,7 @@ final class TimerThreads implements AutoCloseable {
 
 	private void scheduleTick() {
 		if (this.isTickScheduled.compareAndSet(false, true)) {
-			ScheduledFuture<?> unused = this.threads.schedule(() -> {
+			var _ = this.threads.schedule(() -> {
 				this.isTickScheduled.set(false);
 				SerialExecutor.runLoggingFailure(this::tick);
 			}, TICK.toMillis(), TimeUnit.MILLISECONDS);
@@ -91,8 +91,8 @@ final class TimerThreads implements AutoCloseable {
 	 * the task again.
 	 */
 	private void schedulePeriodically(Duration delay, Runnable task) {
-		ScheduledFuture<?> unused = this.threads.scheduleWithFixedDelay(() -> SerialExecutor.runLoggingFailure(task),
-				delay.toMillis(), delay.toMillis(), TimeUnit.MILLISECONDS);
+		var _ = this.threads.scheduleWithFixedDelay(() -> SerialExecutor.runLoggingFailure(task), delay.toMillis(),
+				delay.toMillis(), TimeUnit.MILLISECONDS);
 	}
 
 	/**

@@ -203,7 +203,7 @@ public final class ZooKeeperLocks implements Locks {
 		CompletableFuture<RenewResult> renewal = submit(request.lease(), new PendingRequest.Renew(request));
 		CompletableFuture<AcquireResult> result = renewal.thenApply((done) -> AcquireResult.of(done, request.mode()));
 		// If the caller cancels the result, the renewal ends too.
-		CompletableFuture<?> unused = result.whenComplete((answer, failure) -> renewal.cancel(false));
+		var _ = result.whenComplete((answer, failure) -> renewal.cancel(false));
 		return result;
 	}
 
@@ -394,19 +394,17 @@ public final class ZooKeeperLocks implements Locks {
 				&& isWantedTime.test(record.at());
 		return this.replica.callWithTimeout((call) -> {
 			long before = this.trail.revision();
-			CompletableFuture<?> unused = this.records.read()
-				.whenComplete((stored, failure) -> this.replica.executor.execute(() -> {
-					if (failure == null) {
-						call.complete(this.trail.page(stored, before, isWanted, after, limit));
-					}
-					else if (failure.getCause() instanceof LocksUnavailableException reason) {
-						call.completeExceptionally(reason);
-					}
-					else {
-						call.completeExceptionally(
-								LocksUnavailableException.because("the ensemble could not be asked"));
-					}
-				}));
+			var _ = this.records.read().whenComplete((stored, failure) -> this.replica.executor.execute(() -> {
+				if (failure == null) {
+					call.complete(this.trail.page(stored, before, isWanted, after, limit));
+				}
+				else if (failure.getCause() instanceof LocksUnavailableException reason) {
+					call.completeExceptionally(reason);
+				}
+				else {
+					call.completeExceptionally(LocksUnavailableException.because("the ensemble could not be asked"));
+				}
+			}));
 		});
 	}
 

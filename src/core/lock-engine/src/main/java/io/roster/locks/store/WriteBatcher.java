@@ -185,7 +185,7 @@ final class WriteBatcher implements AutoCloseable {
 	private void sendTransaction(Znodes currentZnodes, List<NodeWrite> writes) {
 		this.writesInFlight += writes.size();
 		long sentAt = System.nanoTime();
-		CompletableFuture<Void> unused = currentZnodes.commit(writes.stream().map(NodeWrite::op).toList())
+		var _ = currentZnodes.commit(writes.stream().map(NodeWrite::op).toList())
 			.thenAccept((reply) -> this.executor.execute(() -> handleReply(reply, writes, sentAt)));
 	}
 

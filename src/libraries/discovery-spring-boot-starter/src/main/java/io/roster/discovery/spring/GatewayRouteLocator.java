@@ -100,7 +100,7 @@ final class GatewayRouteLocator extends DiscoveryClientRouteDefinitionLocator {
 				String firstShortcutArg = args.get(NameUtils.generateName(0));
 				String regexp = args.getOrDefault(RewritePathGatewayFilterFactory.REGEXP_KEY, firstShortcutArg);
 				if (regexp != null && isLiteral(regexp)) {
-					Pattern unused = Pattern.compile(regexp);
+					var _ = Pattern.compile(regexp);
 				}
 			}
 		}

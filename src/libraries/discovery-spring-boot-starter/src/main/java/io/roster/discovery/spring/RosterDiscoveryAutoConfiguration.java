@@ -170,7 +170,7 @@ public final class RosterDiscoveryAutoConfiguration {
 			preloadedServices.add(ServiceNames.ofPath(dependency.getPath()));
 		}
 		for (String service : preloadedServices) {
-			CompletableFuture<Void> unused = directory.read(service);
+			var _ = directory.read(service);
 		}
 		return new ServiceLookup(directory, new ServiceNames(directory, declared), client, properties.startupWait());
 	}

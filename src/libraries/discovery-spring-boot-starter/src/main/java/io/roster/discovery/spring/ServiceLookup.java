@@ -299,7 +299,7 @@ public final class ServiceLookup {
 				return;
 			}
 			if (ServiceNames.isNameAlone(event)) {
-				CompletableFuture<Void> unused = this.directory.read(event.service());
+				var _ = this.directory.read(event.service());
 			}
 			else if (subscribed.get()) {
 				callback.run();

@@ -72,7 +72,7 @@ final class Acquisition {
 	 * free within the maximum wait. Cancelling the future releases the lease
 	 */
 	CompletableFuture<Optional<HeldLock>> start() {
-		var unused = this.result.whenComplete((held, failure) -> {
+		var _ = this.result.whenComplete((held, failure) -> {
 			if (failure instanceof CancellationException) {
 				var unusedRelease = cancelAndRelease(this.requests.caller());
 			}
@@ -136,7 +136,7 @@ final class Acquisition {
 
 	private void trackRequest(CompletableFuture<ServiceResponse> sent, Consumer<ServiceResponse> responseHandler) {
 		this.currentRequest = sent;
-		var unused = sent.whenComplete((response, failure) -> {
+		var _ = sent.whenComplete((response, failure) -> {
 			try {
 				if (response != null) {
 					responseHandler.accept(response);
@@ -169,7 +169,7 @@ final class Acquisition {
 		boolean isConflict = response.status() == ServiceResponse.CONFLICT;
 		boolean mayBeQueued = (isConflict || response.isRetryable()) && this.requests.mayHavePlace();
 		if (this.isQueued || mayBeQueued) {
-			var unused = this.requests.releaseInBackground();
+			var _ = this.requests.releaseInBackground();
 		}
 		boolean isReader = this.requests.options().mode() == Mode.SHARED;
 		if (isReader && response.hasProblemType(ServiceResponse.MODE_NOT_AVAILABLE)) {
@@ -206,7 +206,7 @@ final class Acquisition {
 
 	private void handleWaiting() {
 		if (this.requests.now() - this.waitUntil >= 0) {
-			var unused = this.requests.awaitReleaseAsync(this.requests.releaseInBackground())
+			var _ = this.requests.awaitReleaseAsync(this.requests.releaseInBackground())
 				.whenComplete((done, failure) -> this.result.complete(Optional.empty()));
 		}
 		else {
@@ -230,7 +230,7 @@ final class Acquisition {
 				throw this.requests.leaseLostException(renewed);
 			}
 			if (renewed.status() != ServiceResponse.OK) {
-				var unused = this.requests.releaseInBackground();
+				var _ = this.requests.releaseInBackground();
 				throw renewed.toException();
 			}
 			completeWithLock(token, renewed);

@@ -192,8 +192,7 @@ final class ClientThreads implements Timer, Executor {
 			try {
 				var scheduled = this.pool.schedule(task, delay.toNanos(), TimeUnit.NANOSECONDS);
 				if (!this.tickScheduled.getAndSet(true)) {
-					var unused = this.pool.schedule(() -> this.tickScheduled.set(false), TICK_MS,
-							TimeUnit.MILLISECONDS);
+					var _ = this.pool.schedule(() -> this.tickScheduled.set(false), TICK_MS, TimeUnit.MILLISECONDS);
 				}
 				return () -> scheduled.cancel(false);
 			}
@@ -214,7 +213,7 @@ final class ClientThreads implements Timer, Executor {
 
 		@Override
 		public void execute(Runnable task) {
-			var unused = schedule(Duration.ZERO, task);
+			var _ = schedule(Duration.ZERO, task);
 		}
 
 	}

@@ -147,7 +147,7 @@ final class Connection implements WebSocket.Listener {
 	 * Sends a ping that has no timeout.
 	 */
 	void sendPing() {
-		CompletableFuture<?> unused = socket().sendPing(ByteBuffer.allocate(0));
+		var _ = socket().sendPing(ByteBuffer.allocate(0));
 	}
 
 	/**
@@ -240,7 +240,7 @@ final class Connection implements WebSocket.Listener {
 		}
 		else if (ping == null && hasStalledCall(silent, now, messages)) {
 			// Either the replica is waiting for ZooKeeper, or the connection is dead.
-			CompletableFuture<?> unused = ping();
+			var _ = ping();
 		}
 		completeCalls((sent) -> sent.isOverdue(now), Connection::timeOut);
 		scheduleTimeoutCheck();
@@ -284,7 +284,7 @@ final class Connection implements WebSocket.Listener {
 	 * kept busy indefinitely with the calls of other threads.
 	 */
 	private void sendNext() {
-		CompletableFuture<?> unused = socket().sendText(nextMessage(), true).whenComplete((sent, failure) -> {
+		var _ = socket().sendText(nextMessage(), true).whenComplete((sent, failure) -> {
 			if (failure != null) {
 				log.debug("A message could not be sent", failure);
 				abort();
@@ -403,8 +403,7 @@ final class Connection implements WebSocket.Listener {
 			runAfterInterval(this::close);
 			return;
 		}
-		CompletableFuture<?> unused = socket().sendClose(WebSocket.NORMAL_CLOSURE, "")
-			.whenComplete((done, failure) -> abort());
+		var _ = socket().sendClose(WebSocket.NORMAL_CLOSURE, "").whenComplete((done, failure) -> abort());
 	}
 
 	/**

@@ -252,8 +252,7 @@ public final class HeldLock implements AutoCloseable {
 	 * has ended, the lock is marked as lost with the reported reason.
 	 */
 	void verifyLease() {
-		var unused = this.requests.tryRenew(this.fencingToken, this.requests.background())
-			.thenAccept(this::applyRenewal);
+		var _ = this.requests.tryRenew(this.fencingToken, this.requests.background()).thenAccept(this::applyRenewal);
 	}
 
 	/**
@@ -323,7 +322,7 @@ public final class HeldLock implements AutoCloseable {
 			}
 			// The request may have created a new place, even if this lock was closed in
 			// the meantime.
-			var unused = this.requests.release(this.requests.caller());
+			var _ = this.requests.release(this.requests.caller());
 			throw new LeaseLostException("lease %s of lock %s is gone".formatted(lease(), lock()));
 		}
 		synchronized (this) {
@@ -482,7 +481,7 @@ public final class HeldLock implements AutoCloseable {
 	 * Closes the lock like {@link #close()}, but does not wait for the response.
 	 */
 	void closeInBackground() {
-		var unused = startRelease();
+		var _ = startRelease();
 	}
 
 	/** Only the first call starts the release, and all calls return the same future. */

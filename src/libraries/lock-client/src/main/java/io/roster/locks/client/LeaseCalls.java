@@ -298,7 +298,7 @@ final class LeaseCalls {
 		return sent.handle((response, failure) -> {
 			if (response == null || !confirmsEnd(response)) {
 				this.client.schedule(timeUntil(time), () -> {
-					var unused = releaseInBackground();
+					var _ = releaseInBackground();
 				});
 			}
 			return true;

@@ -289,7 +289,7 @@ public final class LockClient implements AutoCloseable {
 		catch (InterruptedException ex) {
 			if (!acquisition.cancel(true)) {
 				// The lock may have been granted just as the thread was interrupted.
-				var unused = acquisition.thenAccept((granted) -> granted.ifPresent(HeldLock::closeInBackground));
+				var _ = acquisition.thenAccept((granted) -> granted.ifPresent(HeldLock::closeInBackground));
 			}
 			throw ex;
 		}
@@ -379,7 +379,7 @@ public final class LockClient implements AutoCloseable {
 			throw closedException();
 		}
 		CompletableFuture<Optional<HeldLock>> result = acquisition.start();
-		var unused = result.whenComplete((granted, failure) -> this.acquisitions.remove(acquisition));
+		var _ = result.whenComplete((granted, failure) -> this.acquisitions.remove(acquisition));
 		return result;
 	}
 
@@ -528,7 +528,7 @@ public final class LockClient implements AutoCloseable {
 	void trackRelease(CompletableFuture<?> release) {
 		Object key = new Object();
 		this.releases.put(key, release.handle((response, failure) -> true));
-		CompletableFuture<?> unused = release.whenComplete((response, failure) -> this.releases.remove(key));
+		var _ = release.whenComplete((response, failure) -> this.releases.remove(key));
 	}
 
 	private void verifyLease(String lease) {
@@ -593,7 +593,7 @@ public final class LockClient implements AutoCloseable {
 	 * Schedules a task to run after the given delay, unless the client is closed first.
 	 */
 	void schedule(Duration time, Runnable task) {
-		var unused = this.timer.schedule(time, task);
+		var _ = this.timer.schedule(time, task);
 	}
 
 	/**
@@ -612,7 +612,7 @@ public final class LockClient implements AutoCloseable {
 		this.held.put(lease, reference);
 		granted.onEnd(renewal::stop);
 		if (this.closed.get()) {
-			var unused = granted.closeWithClient();
+			var _ = granted.closeWithClient();
 		}
 		return granted;
 	}

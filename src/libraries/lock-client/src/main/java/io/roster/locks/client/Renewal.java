@@ -88,7 +88,7 @@ final class Renewal {
 			log.info("Lock {} is released, because its caller was cancelled just after the grant",
 					this.requests.lock());
 			stop();
-			var unused = this.requests.releaseInBackground();
+			var _ = this.requests.releaseInBackground();
 		}
 		return held;
 	}
@@ -121,7 +121,7 @@ final class Renewal {
 	private void renew() {
 		HeldLock held = getLockOrRelease();
 		if (held != null && held.isValid()) {
-			var unused = this.requests.tryRenew(held.fencingToken(), Runnable::run)
+			var _ = this.requests.tryRenew(held.fencingToken(), Runnable::run)
 				.whenComplete((response, failure) -> handleResult(held, response, failure));
 		}
 	}

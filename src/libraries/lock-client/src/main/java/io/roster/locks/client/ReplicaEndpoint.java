@@ -149,7 +149,7 @@ final class ReplicaEndpoint {
 			current.sendPing();
 		}
 		else {
-			CompletableFuture<?> unused = probe();
+			var _ = probe();
 		}
 	}
 
@@ -277,7 +277,7 @@ final class ReplicaEndpoint {
 		if (needsConnection && !this.closed && !isConnectingSuspended()) {
 			this.connection = open(this.webSocketClient.newWebSocketBuilder(), authorization);
 			this.connectionOrTimeout = Timeouts.completeAfter(MAX_CONNECTION_WAIT, this.connection.copy(), null);
-			CompletableFuture<?> unused = this.connection.thenAccept((open) -> announceLocksIfConnected());
+			var _ = this.connection.thenAccept((open) -> announceLocksIfConnected());
 		}
 		return this.connection.isDone() ? this.connection : this.connectionOrTimeout;
 	}

@@ -143,7 +143,7 @@ final class Replicas {
 		attempt.result.trackExchange(answer);
 		answer.completeWith(sent.replica.send(sent.request, attempt.giveUpAt, answer));
 		this.watches.get(position).add(answer, attempt.giveUpAt);
-		CompletableFuture<?> unused = answer.whenComplete((response, failure) -> {
+		var _ = answer.whenComplete((response, failure) -> {
 			try {
 				handleResult(sent, response, failure);
 			}
@@ -289,7 +289,7 @@ final class Replicas {
 		ResponseFuture() {
 			// Register one callback for all attempts, because a future retains its
 			// callbacks until it completes.
-			CompletableFuture<?> unused = whenComplete((response, failure) -> this.exchange.cancel(true));
+			var _ = whenComplete((response, failure) -> this.exchange.cancel(true));
 		}
 
 		/**
@@ -304,7 +304,7 @@ final class Replicas {
 		}
 
 		private void completeWith(CompletableFuture<ServiceResponse> source) {
-			CompletableFuture<?> unused = source.whenComplete((response, failure) -> {
+			var _ = source.whenComplete((response, failure) -> {
 				if (failure != null) {
 					completeExceptionally(failure);
 				}

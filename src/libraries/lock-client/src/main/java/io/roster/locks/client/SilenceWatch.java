@@ -77,7 +77,7 @@ final class SilenceWatch {
 		}
 		OpenCall open = new OpenCall(call, giveUpAt);
 		this.openCalls.add(open);
-		CompletableFuture<?> unused = call.whenComplete((response, failure) -> this.openCalls.remove(open));
+		var _ = call.whenComplete((response, failure) -> this.openCalls.remove(open));
 		startChecking();
 	}
 
@@ -112,7 +112,7 @@ final class SilenceWatch {
 
 	private void probeOthers(long signsOfLife) {
 		for (ReplicaEndpoint other : this.others) {
-			CompletableFuture<?> unused = other.probe().thenAccept((works) -> {
+			var _ = other.probe().thenAccept((works) -> {
 				if (works && this.replica.signsOfLife() == signsOfLife) {
 					moveCallsTo(other);
 				}

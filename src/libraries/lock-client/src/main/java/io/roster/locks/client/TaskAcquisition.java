@@ -76,7 +76,7 @@ public final class TaskAcquisition {
 	public static CompletableFuture<Optional<List<HeldLock>>> start(LockClient client, Lease own, Lease written,
 			Duration firstWait, BiPredicate<Lease, LockHolders> isWorthWaiting) {
 		TaskAcquisition acquisition = new TaskAcquisition(client, own, written, isWorthWaiting);
-		var unused = acquisition.result.whenComplete((leases, failure) -> {
+		var _ = acquisition.result.whenComplete((leases, failure) -> {
 			if (failure != null) {
 				acquisition.currentRequest.cancel(true);
 			}
@@ -91,7 +91,7 @@ public final class TaskAcquisition {
 		if (this.result.isDone()) {
 			request.cancel(true);
 		}
-		var unused = request.whenComplete((granted, failure) -> {
+		var _ = request.whenComplete((granted, failure) -> {
 			if (failure != null) {
 				var unusedRelease = release(held).thenRun(() -> this.result.completeExceptionally(failure));
 			}

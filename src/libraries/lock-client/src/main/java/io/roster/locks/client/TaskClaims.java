@@ -98,7 +98,7 @@ public final class TaskClaims {
 			throws InterruptedException {
 		requireWanted(task, isWanted);
 		String leasePath = LeaseCalls.leasesPath(task) + "/" + UUID.randomUUID();
-		ServiceResponse unused = retryWhileUnavailable(client, isWanted,
+		ServiceResponse _ = retryWhileUnavailable(client, isWanted,
 				() -> LockClient.await(send(client, "DELETE", leasePath, "")));
 	}
 
@@ -215,7 +215,7 @@ public final class TaskClaims {
 
 	private static boolean isClaim(Json holder) {
 		try {
-			Instant unused = dueOf(holder);
+			var _ = dueOf(holder);
 			return true;
 		}
 		catch (DateTimeParseException ex) {

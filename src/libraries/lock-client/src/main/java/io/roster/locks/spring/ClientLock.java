@@ -197,7 +197,7 @@ final class ClientLock implements RosterLock {
 			}
 			else {
 				// A leader initiator reports the revocation only after this call.
-				var unused = current.closeAsync();
+				var _ = current.closeAsync();
 			}
 		}
 		catch (LeaseLostException ex) {

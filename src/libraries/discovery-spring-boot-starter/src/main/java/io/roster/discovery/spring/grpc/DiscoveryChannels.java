@@ -74,7 +74,7 @@ record DiscoveryChannels<T extends ManagedChannelBuilder<T>>(Environment environ
 		String current = this.lane.get();
 		ChannelCall call = new ChannelCall(method, current, this.discovery);
 		ClientCall<Q, A> delegate;
-		try (AgentBaggage.Scope unused = AgentBaggage.of(this.lane).hideOtherLane(current)) {
+		try (var _ = AgentBaggage.of(this.lane).hideOtherLane(current)) {
 			delegate = next.newCall(method, options.withOption(ChannelCall.KEY, call));
 		}
 		boolean streaming = method.getType() != MethodDescriptor.MethodType.UNARY;

@@ -114,7 +114,7 @@ final class DiscoveryResolver extends NameResolver {
 	private void publishResult(ResolutionResult result) {
 		this.resolving = false;
 		if (this.listener != null) {
-			Status unused = this.listener.onResult2(result);
+			var _ = this.listener.onResult2(result);
 			if (this.refreshRequested) {
 				refresh();
 			}

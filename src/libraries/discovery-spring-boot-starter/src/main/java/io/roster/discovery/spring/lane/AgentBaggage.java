@@ -228,7 +228,7 @@ public final class AgentBaggage {
 
 		@Override
 		public void subscribe(CoreSubscriber<? super T> subscriber) {
-			try (Scope unused = this.scope.get()) {
+			try (var _ = this.scope.get()) {
 				this.source.subscribe(subscriber);
 			}
 		}

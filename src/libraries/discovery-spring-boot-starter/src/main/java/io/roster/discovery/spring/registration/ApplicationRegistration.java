@@ -376,7 +376,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 		}
 		else if (!effective.equals(added.registration.data())) {
 			// The registrar retries the write until it succeeds.
-			CompletableFuture<Void> unused = added.registration.update((before) -> effective);
+			var _ = added.registration.update((before) -> effective);
 		}
 	}
 

@@ -140,7 +140,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	@Override
 	public void stop(Runnable callback) {
 		this.running = false;
-		CompletableFuture<Void> unused = deregister().thenRun(callback);
+		var _ = deregister().thenRun(callback);
 	}
 
 	/**

@@ -68,7 +68,7 @@ public final class Timeouts {
 			Duration timeout, Runnable action) {
 		if (!future.isDone()) {
 			Future<?> scheduled = schedule(timeout, action);
-			CompletableFuture<?> unused = future.whenComplete((result, failure) -> scheduled.cancel(false));
+			var _ = future.whenComplete((result, failure) -> scheduled.cancel(false));
 		}
 		return future;
 	}
@@ -78,7 +78,7 @@ public final class Timeouts {
 	 */
 	public static Executor delayed(Duration delay, Executor executor) {
 		return (task) -> {
-			Future<?> unused = schedule(delay, () -> executor.execute(task));
+			var _ = schedule(delay, () -> executor.execute(task));
 		};
 	}
 

@@ -268,7 +268,7 @@ public final class LockInterceptor implements MethodInterceptor {
 	 */
 	private static CompletableFuture<?> endCallOnCompletion(CompletionStage<?> work, LockedCall call) {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
-		CompletionStage<?> unused = work.handle((value, failure) -> {
+		var _ = work.handle((value, failure) -> {
 			Throwable problem = (failure != null) ? failure : findFailure(call, value);
 			return call.end().thenRun(() -> {
 				if (problem != null) {

@@ -56,7 +56,7 @@ public final class RunningCalls implements AutoCloseable {
 	 */
 	void track(CountedLock countedLock) {
 		this.heldLocks.add(countedLock);
-		CompletableFuture<?> unused = countedLock.ended.thenRun(() -> this.heldLocks.remove(countedLock));
+		var _ = countedLock.ended.thenRun(() -> this.heldLocks.remove(countedLock));
 	}
 
 	/**

@@ -24,7 +24,7 @@ final class RunningWork {
 		if (previousCount == 0) {
 			return false;
 		}
-		CompletableFuture<?> unused = ended.whenComplete((result, failure) -> endPart());
+		var _ = ended.whenComplete((result, failure) -> endPart());
 		return true;
 	}
 

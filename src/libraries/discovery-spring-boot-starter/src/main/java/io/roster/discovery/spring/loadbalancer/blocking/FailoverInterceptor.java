@@ -56,7 +56,7 @@ public final class FailoverInterceptor extends LoadBalancerInterceptor {
 			ClientHttpRequestExecution sendToInstance = (instanceRequest, content) -> send(attempt, execution,
 					instanceRequest, content);
 			HttpRequest copy = withCopiedHeaders(request);
-			try (AgentBaggage.Scope unused = AgentBaggage.of(this.lane)
+			try (AgentBaggage.Scope _ = AgentBaggage.of(this.lane)
 				.open(() -> copy.getHeaders().getOrEmpty(Baggage.HEADER))) {
 				return super.intercept(copy, body, sendToInstance);
 			}

@@ -77,7 +77,7 @@ record FailoverFeignAdvice(Failover failover, CurrentLane lane) implements Metho
 		Object options = call.getArguments()[1];
 		ProxyMethodInvocation repeatable = (ProxyMethodInvocation) call;
 		Attempt first = this.failover.firstAttempt(HttpMethod.valueOf(request.httpMethod().name()), null);
-		try (AgentBaggage.Scope unused = FailoverFeignClient.openAgentBaggage(inLane, this.lane)) {
+		try (var _ = FailoverFeignClient.openAgentBaggage(inLane, this.lane)) {
 			return this.failover.send(URI.create(request.url()).getHost(), first,
 					(attempt) -> send(attempt, repeatable.invocableClone(inLane, options)), Response::close);
 		}

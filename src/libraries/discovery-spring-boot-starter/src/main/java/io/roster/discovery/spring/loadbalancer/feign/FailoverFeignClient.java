@@ -82,7 +82,7 @@ public final class FailoverFeignClient extends FeignBlockingLoadBalancerClient {
 		String service = URI.create(request.url()).getHost();
 		Attempt first = this.failover.firstAttempt(HttpMethod.valueOf(request.httpMethod().name()), null);
 		Request inLane = withCurrentLane(request, this.lane);
-		try (AgentBaggage.Scope unused = openAgentBaggage(inLane, this.lane)) {
+		try (var _ = openAgentBaggage(inLane, this.lane)) {
 			return this.failover.send(service, first, (attempt) -> super.execute(inLane, balanced), Response::close);
 		}
 	}

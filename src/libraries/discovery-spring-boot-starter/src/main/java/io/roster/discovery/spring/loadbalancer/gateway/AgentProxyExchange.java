@@ -21,7 +21,7 @@ record AgentProxyExchange(ProxyExchange gateway, Supplier<AgentBaggage> agent) i
 
 	@Override
 	public ServerResponse exchange(Request request) {
-		try (AgentBaggage.Scope unused = this.agent.get().open(() -> request.getHeaders().getOrEmpty(Baggage.HEADER))) {
+		try (AgentBaggage.Scope _ = this.agent.get().open(() -> request.getHeaders().getOrEmpty(Baggage.HEADER))) {
 			return this.gateway.exchange(request);
 		}
 	}

@@ -196,7 +196,7 @@ public final class OtherRegistries {
 		if (isAwaited()) {
 			return this.instances;
 		}
-		Disposable unused = this.instances.subscribe();
+		var _ = this.instances.subscribe();
 		return Mono.just(this.lastResult);
 	}
 
@@ -277,7 +277,7 @@ public final class OtherRegistries {
 	/** Discards an old result, because other programs may use its addresses by now. */
 	private List<ServiceInstance> getLastAndRefresh() {
 		boolean old = !this.failing && isOld();
-		Disposable unused = this.instances.subscribe();
+		var _ = this.instances.subscribe();
 		return old ? List.of() : this.lastResult;
 	}
 

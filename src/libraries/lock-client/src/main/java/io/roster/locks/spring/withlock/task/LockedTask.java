@@ -77,7 +77,7 @@ final class LockedTask implements SchedulingAwareRunnable {
 	 * Submits a postponed occurrence to the task's scheduler for immediate execution.
 	 */
 	void resume(Occurrence occurrence) {
-		Future<?> unused = this.scheduler.schedule(new ResumedRun(occurrence), now());
+		var _ = this.scheduler.schedule(new ResumedRun(occurrence), now());
 	}
 
 	private static void runUnderLock(Lock lock, Runnable action) {

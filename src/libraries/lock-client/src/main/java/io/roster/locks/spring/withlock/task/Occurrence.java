@@ -147,8 +147,7 @@ public final class Occurrence {
 			return pending.join();
 		}
 		catch (InterruptedException ex) {
-			CompletableFuture<?> unused = pending
-				.thenRun(() -> reportSkipped(Reason.STOPPED, "its thread was interrupted"));
+			var _ = pending.thenRun(() -> reportSkipped(Reason.STOPPED, "its thread was interrupted"));
 			this.isPostponed = true;
 			// Restore the flag, because the proxy wraps an undeclared exception.
 			Thread.currentThread().interrupt();
@@ -207,7 +206,7 @@ public final class Occurrence {
 	 */
 	public boolean awaitWhileReachable(CompletableFuture<?> future, Instant deadline) throws InterruptedException {
 		CountDownLatch completed = new CountDownLatch(1);
-		CompletableFuture<?> unused = future.whenComplete((result, failure) -> completed.countDown());
+		var _ = future.whenComplete((result, failure) -> completed.countDown());
 		while (target().client().isReachable() && this.task.now().isBefore(deadline)) {
 			if (completed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
 				return true;
@@ -249,7 +248,7 @@ public final class Occurrence {
 		CompletableFuture<Optional<List<HeldLock>>> wait = target().locks()
 			.awaitOtherHolders(options.withMaxWait(maxWait));
 		this.lockWait = wait;
-		CompletableFuture<?> unused = wait.whenComplete((leases, failure) -> {
+		var _ = wait.whenComplete((leases, failure) -> {
 			if (failure != null) {
 				onWaitFailed(failure);
 			}
@@ -302,7 +301,7 @@ public final class Occurrence {
 	private void releaseUnlessTaken(List<HeldLock> leases) {
 		if (this.grant.compareAndSet(leases, null)) {
 			for (HeldLock lease : leases) {
-				CompletableFuture<?> unused = lease.closeAsync();
+				var _ = lease.closeAsync();
 			}
 		}
 	}
@@ -317,7 +316,7 @@ public final class Occurrence {
 
 	private void resumeAfter(CompletableFuture<Boolean> pending) {
 		this.isPostponed = true;
-		CompletableFuture<?> unused = pending.whenComplete((runsHere, failure) -> {
+		var _ = pending.whenComplete((runsHere, failure) -> {
 			// Resume after a failure too, so that the resumed call throws it to the
 			// scheduler's error handler.
 			if (failure != null || runsHere) {
