@@ -103,20 +103,16 @@ class ServicesFeed implements ConsoleFeed {
 
 		@Override
 		public void onEvent(ServiceEvent event) {
-			if (event instanceof ServiceEvent.Added added) {
-				sendInstanceChange("added", event, added.instance());
-				if (ServicesFeed.this.clientStates.isIpAddressPending(added.instance())) {
-					var _ = ServicesFeed.this.clientStates.caughtUp().thenRun(() -> sendAgain(added));
+			switch (event) {
+				case ServiceEvent.Added added -> {
+					sendInstanceChange("added", event, added.instance());
+					if (ServicesFeed.this.clientStates.isIpAddressPending(added.instance())) {
+						var _ = ServicesFeed.this.clientStates.caughtUp().thenRun(() -> sendAgain(added));
+					}
 				}
-			}
-			else if (event instanceof ServiceEvent.Updated updated) {
-				sendInstanceChange("updated", event, updated.after());
-			}
-			else if (event instanceof ServiceEvent.Removed removed) {
-				sendInstanceChange("removed", event, removed.instance());
-			}
-			else {
-				sendSnapshot();
+				case ServiceEvent.Updated updated -> sendInstanceChange("updated", event, updated.after());
+				case ServiceEvent.Removed removed -> sendInstanceChange("removed", event, removed.instance());
+				default -> sendSnapshot();
 			}
 		}
 

@@ -52,7 +52,7 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 				found.add(Finding.note("http-plain", detail, "Remove roster.access.plain-port."));
 			}
 		}
-		return found;
+		return List.copyOf(found);
 	}
 
 	private boolean isOnNetwork() {

@@ -117,7 +117,7 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 					subjects.add(certificate.getSubjectX500Principal().getName());
 				}
 			}
-			return subjects;
+			return List.copyOf(subjects);
 		}
 		catch (KeyStoreException ex) {
 			throw new IllegalStateException("The keys of the SSL bundle '" + bundle + "' cannot be read", ex);

@@ -88,7 +88,7 @@ class ConsulAnswers {
 			list.add(entry);
 		}
 		list.add(CompositeBody.END);
-		return list;
+		return List.copyOf(list);
 	}
 
 	private <T> CachedResult serialize(Object key, @Nullable CachedResult before, long changed, long index,
@@ -135,7 +135,7 @@ class ConsulAnswers {
 		 * queries with the same name have the same item type.
 		 */
 		@SuppressWarnings("unchecked")
-		boolean matches(Entry entry) {
+		private boolean matches(Entry entry) {
 			return this.filter.test((T) entry.item());
 		}
 

@@ -139,7 +139,7 @@ class ConsulClients implements ClientStates.Listener {
 		for (HealthCheck check : state.checks()) {
 			keys.addAll(List.of(List.of(agent, check.id()), List.of(ANY_AGENT, check.id())));
 		}
-		return keys;
+		return List.copyOf(keys);
 	}
 
 	/** A heartbeat alone does not change this value. */

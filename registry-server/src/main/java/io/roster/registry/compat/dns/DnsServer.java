@@ -152,7 +152,7 @@ final class DnsServer implements AutoCloseable {
 		long now = System.nanoTime();
 		Comparator<Map.Entry<Socket, Long>> byConnectionCount = Comparator
 			.comparing((each) -> counts.getOrDefault(each.getKey().getInetAddress(), 0L));
-		Comparator<Map.Entry<Socket, Long>> byIdleTime = Comparator.comparing((each) -> now - each.getValue());
+		Comparator<Map.Entry<Socket, Long>> byIdleTime = Comparator.comparingLong((each) -> now - each.getValue());
 		Optional<Map.Entry<Socket, Long>> evicted = this.connections.entrySet()
 			.stream()
 			.max(byConnectionCount.thenComparing(byIdleTime));

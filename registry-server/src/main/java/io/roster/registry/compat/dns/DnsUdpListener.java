@@ -142,6 +142,7 @@ final class DnsUdpListener implements AutoCloseable {
 	}
 
 	/** A datagram on the wildcard socket may indicate a new local address. */
+	@SuppressWarnings("ReferenceEquality") // the same channel
 	private void answer(DatagramChannel channel) throws IOException {
 		SocketAddress client = channel.receive(this.buffer.clear());
 		if (client == null) {

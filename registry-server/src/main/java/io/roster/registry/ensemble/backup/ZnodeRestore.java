@@ -172,7 +172,7 @@ final class ZnodeRestore {
 		List<Op> changes = new ArrayList<>();
 		changes.add(Op.delete(znode.path(), difference.version()));
 		changes.addAll(buildCreateOperations(znode));
-		return changes;
+		return List.copyOf(changes);
 	}
 
 	private Op createOperation(StoredZnode znode) {

@@ -281,7 +281,7 @@ final class EventStore {
 			total -= batch.getValue().events();
 			expiredPaths.add(batch.getKey());
 		}
-		return expiredPaths;
+		return List.copyOf(expiredPaths);
 	}
 
 	/**

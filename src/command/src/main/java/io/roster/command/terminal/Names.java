@@ -52,7 +52,7 @@ public final class Names {
 		List<String> lines = new ArrayList<>();
 		lines.add(heading);
 		names.forEach((name) -> lines.add("  " + name));
-		return lines;
+		return List.copyOf(lines);
 	}
 
 }

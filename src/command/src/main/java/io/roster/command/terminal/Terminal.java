@@ -111,6 +111,7 @@ public final class Terminal {
 	 * @param rows the rows, beginning with the header, which is bold if colours are
 	 * enabled
 	 */
+	@SuppressWarnings("ReferenceEquality") // another row may have the same text
 	public void printTable(List<List<String>> rows) {
 		int[] widths = new int[rows.get(0).size()];
 		for (List<String> row : rows) {

@@ -102,6 +102,7 @@ final class MirrorListeners {
 			}
 		}
 
+		@SuppressWarnings("ReferenceEquality") // the same class loader
 		private static void useClassLoader(Thread thread, ClassLoader classLoader) {
 			if (thread.getContextClassLoader() != classLoader) {
 				thread.setContextClassLoader(classLoader);

@@ -1,6 +1,7 @@
 package io.roster.coordination;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -69,7 +70,7 @@ final class NodeSelection {
 		Set<String> newParts = new HashSet<>(requested);
 		newParts.removeAll(this.keptParts);
 		this.keptParts = requested;
-		return newParts;
+		return Collections.unmodifiableSet(newParts);
 	}
 
 	Set<String> keptParts() {

@@ -243,6 +243,7 @@ final class SubtreeMirror implements Mirror, Watch.MirrorCallbacks {
 	 * attempt has failed.
 	 * @param handle the client's current handle
 	 */
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle and watch
 	void attach(ZooKeeper handle) {
 		this.lock.lock();
 		try {
@@ -296,6 +297,7 @@ final class SubtreeMirror implements Mirror, Watch.MirrorCallbacks {
 	/**
 	 * Returns the current watch if it is in sync on the given handle.
 	 */
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle and watch
 	@Nullable Watch watchInSyncOn(ZooKeeper handle) {
 		Watch current = this.watch;
 		return (current != null && current.inSync() && current.handle() == handle) ? current : null;
@@ -339,6 +341,7 @@ final class SubtreeMirror implements Mirror, Watch.MirrorCallbacks {
 	 * mirror again.
 	 */
 	@Override
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle and watch
 	public void onFailed(Watch source, Code code) {
 		if (this.watch != source) {
 			return;
@@ -407,6 +410,7 @@ final class SubtreeMirror implements Mirror, Watch.MirrorCallbacks {
 		}
 	}
 
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle and watch
 	private void onEvent(ZooKeeper handle, WatchedEvent event) {
 		Watch current = this.watch;
 		if (current != null && current.handle() == handle) {

@@ -154,25 +154,28 @@ public final class ReportNode {
 			retryLater();
 		}
 		try {
-			if (result == Code.NONODE) {
-				if (path.equals(this.createdPath)) {
-					this.createdPath = null;
+			switch (result) {
+				case NONODE -> {
+					if (path.equals(this.createdPath)) {
+						this.createdPath = null;
+					}
+					watchBucket();
 				}
-				watchBucket();
-			}
-			else if (result == Code.NOAUTH) {
-				// The ACL of the report may have changed. A new znode gets a usable one.
-				this.client.delete()
-					.inBackground(
-							(source, deleteEvent) -> republishIf(deleteEvent.getResultCode() == Code.OK.intValue()))
-					.forPath(path);
-			}
-			else if (result == Code.OK) {
-				keepOnly(path);
-			}
-			else if (result == Code.QUOTAEXCEEDED) {
-				// Delete the previous report rather than leave it outdated.
-				keepOnly(null);
+				case NOAUTH -> {
+					// The ACL of the report may have changed. A new znode gets a usable
+					// one.
+					this.client.delete()
+						.inBackground(
+								(source, deleteEvent) -> republishIf(deleteEvent.getResultCode() == Code.OK.intValue()))
+						.forPath(path);
+				}
+				case OK -> keepOnly(path);
+				case QUOTAEXCEEDED -> {
+					// Delete the previous report rather than leave it outdated.
+					keepOnly(null);
+				}
+				default -> {
+				}
 			}
 		}
 		catch (Exception ex) {

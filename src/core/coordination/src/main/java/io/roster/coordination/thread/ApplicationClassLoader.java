@@ -15,6 +15,7 @@ public final class ApplicationClassLoader {
 	 * the context loader is missing or only an ancestor of it.
 	 * @return the class loader
 	 */
+	@SuppressWarnings("ReferenceEquality") // the same class loader
 	public static ClassLoader find() {
 		ClassLoader own = ApplicationClassLoader.class.getClassLoader();
 		ClassLoader context = Thread.currentThread().getContextClassLoader();

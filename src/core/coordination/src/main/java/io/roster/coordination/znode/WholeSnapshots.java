@@ -68,6 +68,7 @@ public final class WholeSnapshots {
 	 * @return a future for the function's result. It fails unless all mirrors are
 	 * connected with one session
 	 */
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle
 	public static <T> CompletableFuture<T> afterSync(List<Mirror> mirrors, Function<Boolean, T> capture) {
 		ZooKeeper handle = mirrors.get(0).handleForRequests();
 		if (handle == null || mirrors.stream().anyMatch((mirror) -> mirror.handleForRequests() != handle)) {

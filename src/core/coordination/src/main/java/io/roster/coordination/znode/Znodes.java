@@ -69,6 +69,7 @@ public interface Znodes {
 	 * @return the znode operations. All requests are {@link RequestOutcome#LOST} if any
 	 * mirror is disconnected or uses a different handle
 	 */
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle
 	static Znodes inStepWith(Mirror mirror, Mirror... others) {
 		ZooKeeper handle = mirror.handleForRequests();
 		boolean sameHandle = Stream.of(others).allMatch((other) -> other.handleForRequests() == handle);

@@ -70,6 +70,7 @@ final class InstanceGroups<T> {
 	 * Returns whether the given list contains the identical objects, in the same order,
 	 * as the list from which these groups were built.
 	 */
+	@SuppressWarnings("ReferenceEquality") // a changed list or instance is a new one
 	boolean isBuiltFrom(List<T> others) {
 		if (this.instances == others) {
 			return true;

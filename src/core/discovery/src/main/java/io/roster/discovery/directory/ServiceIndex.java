@@ -56,6 +56,7 @@ record ServiceIndex(boolean loaded, boolean namesLoaded, PSortedMap<String, Serv
 	 * Returns whether readers may observe a difference between the two indexes. The
 	 * service maps are compared by identity.
 	 */
+	@SuppressWarnings("ReferenceEquality") // a changed map is a new one
 	boolean differsFrom(ServiceIndex other) {
 		return this.loaded != other.loaded || this.namesLoaded != other.namesLoaded || this.services != other.services;
 	}

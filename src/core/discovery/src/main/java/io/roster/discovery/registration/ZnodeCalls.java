@@ -67,6 +67,7 @@ final class ZnodeCalls {
 		var _ = reply.thenAccept((answer) -> this.tasks.run(() -> onReply(reply, answer, handler)));
 	}
 
+	@SuppressWarnings("ReferenceEquality") // the same request
 	private void onReply(CompletableFuture<Reply> request, Reply reply, Consumer<Reply> handler) {
 		if (this.pendingRequest != request) {
 			return;

@@ -2,6 +2,7 @@ package io.roster.discovery.reserve;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -98,7 +99,7 @@ public final class ReserveFormat {
 						new InstanceData(instanceJson.path("address").asText(), instanceJson.path("port").asInt(),
 								instanceJson.path("secure").asBoolean(), InstanceStatus.UP, metadata));
 			}
-			return result;
+			return Collections.unmodifiableMap(result);
 		}
 		catch (IOException | IllegalArgumentException ex) {
 			// registry-server will overwrite the invalid data.

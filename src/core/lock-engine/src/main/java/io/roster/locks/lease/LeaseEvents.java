@@ -86,7 +86,7 @@ public final class LeaseEvents {
 				outcome = isCancelled ? LockEvent.Outcome.ABANDONED : LockEvent.Outcome.UNAVAILABLE;
 			}
 			events.addAll(forAcquireOutcome(request, outcome, now));
-			return events;
+			return List.copyOf(events);
 		}
 		boolean isRefused = result instanceof RenewResult && !(result instanceof RenewResult.Renewed);
 		String lock = request.locks().stream().findFirst().orElse("");
@@ -138,7 +138,7 @@ public final class LeaseEvents {
 			events.add(
 					new LockEvent.Granted(leaseOfLock, node.principal(), request.hasWaited, waited, queues.revision()));
 		}
-		return events;
+		return List.copyOf(events);
 	}
 
 	/**

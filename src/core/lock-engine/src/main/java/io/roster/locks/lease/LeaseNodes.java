@@ -41,7 +41,7 @@ record LeaseNodes(List<QueueNode> nodes) {
 			groups.add(new LeaseNodes(group));
 		}
 		groups.sort(LeaseNodes::compareByAge);
-		return groups;
+		return List.copyOf(groups);
 	}
 
 	private static boolean isSameGroup(QueueNode node, QueueNode other) {

@@ -101,18 +101,17 @@ final class FloorKeeper {
 			return onResync(resynced);
 		}
 		this.zxid = Math.max(this.zxid, event.revision());
-		if (event instanceof StoreEvent.Created created && isFloorZnode(created.znode())) {
-			addToHistory(created.znode());
-		}
-		else if (event instanceof StoreEvent.Written written && isFloorZnode(written.znode())) {
-			// Servers older than 3.9 report the czxid only now.
-			addToHistory(written.znode());
-		}
-		else if (event instanceof StoreEvent.Deleted deleted && isFloorZnode(deleted.znode())) {
-			setHistory(this.tokens.history().without(relativePath(deleted.znode())));
-		}
-		else {
-			return event;
+		switch (event) {
+			case StoreEvent.Created created when isFloorZnode(created.znode()) -> addToHistory(created.znode());
+			case StoreEvent.Written written when isFloorZnode(written.znode()) -> {
+				// Servers older than 3.9 report the czxid only now.
+				addToHistory(written.znode());
+			}
+			case StoreEvent.Deleted deleted when isFloorZnode(deleted.znode()) ->
+				setHistory(this.tokens.history().without(relativePath(deleted.znode())));
+			default -> {
+				return event;
+			}
 		}
 		return new StoreEvent.Other(event.revision());
 	}

@@ -47,6 +47,7 @@ final class LeaseEndNotifier {
 	/**
 	 * Removes a listener from all leases. Thread-safe.
 	 */
+	@SuppressWarnings("ReferenceEquality") // the same listener
 	void removeListener(Consumer<UUID> listener) {
 		this.listeners.values().removeIf((other) -> other == listener);
 	}

@@ -169,6 +169,7 @@ public final class ConfigMirrors {
 		return readAfter((seen) -> before, READ_TIMEOUT_MILLIS, onDenied);
 	}
 
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle
 	private StoredValues readAfter(Function<Map<String, Snapshot>, StoredValues> before, int brokenTimeoutMillis,
 			BiConsumer<String, String> onDenied) {
 		try {
@@ -220,6 +221,7 @@ public final class ConfigMirrors {
 		return false;
 	}
 
+	@SuppressWarnings("ReferenceEquality") // each session has its own handle
 	private boolean areLoadedOrDenied() {
 		ZooKeeper handle = this.coordination.currentHandle();
 		return this.mirrors.values().stream().allMatch((mirror) -> mirror.handle() == handle || isDenied(mirror));

@@ -246,37 +246,34 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 
 	@Override
 	public void onApplicationEvent(ApplicationEvent event) {
-		if (event instanceof ApplicationReadyEvent started && this.context.equals(started.getApplicationContext())) {
-			this.check.markStarted();
-			// This lookup also creates the watcher if the application uses lazy
-			// initialization.
-			this.autoRefresh = !BeanFactoryUtils.beansOfTypeIncludingAncestors(this.context, ConfigWatcher.class)
-				.isEmpty()
-					&& BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context,
-							ContextRefresher.class).length > 0;
-			runSafely(() -> this.uses.inspectAll((bean) -> !bean.isSingleton()));
-			this.ready = true;
-			schedule();
-		}
-		else if (event instanceof ApplicationStartedEvent started
-				&& this.context.equals(started.getApplicationContext())) {
-			// A job may end before its first report.
-			saveValues();
-		}
-		else if (event instanceof RefreshScopeRefreshedEvent) {
-			this.uses.scheduledBeanNames().forEach((name) -> runSafely(() -> this.context.getBean(name)));
-		}
-		else if (event instanceof EnvironmentChangeEvent && this.context.equals(event.getSource())) {
-			// With a bootstrap context, Spring Cloud's refresh does not run the import.
-			if (this.ready && !this.autoRefresh && hasBootstrapContext()) {
-				runSafely(this::refresh);
+		switch (event) {
+			case ApplicationReadyEvent started when this.context.equals(started.getApplicationContext()) -> {
+				this.check.markStarted();
+				// This lookup also creates the watcher if the application uses lazy
+				// initialization.
+				this.autoRefresh = !BeanFactoryUtils.beansOfTypeIncludingAncestors(this.context, ConfigWatcher.class)
+					.isEmpty()
+						&& BeanFactoryUtils.beanNamesForTypeIncludingAncestors(this.context,
+								ContextRefresher.class).length > 0;
+				runSafely(() -> this.uses.inspectAll((bean) -> !bean.isSingleton()));
+				this.ready = true;
+				schedule();
 			}
-		}
-		else if (event instanceof ContextClosedEvent && this.context.equals(event.getSource())) {
-			this.report.withdraw();
-		}
-		else {
-			this.uses.gateway().onEvent(event, this::schedule);
+			case ApplicationStartedEvent started when this.context.equals(started.getApplicationContext()) -> {
+				// A job may end before its first report.
+				saveValues();
+			}
+			case RefreshScopeRefreshedEvent _ ->
+				this.uses.scheduledBeanNames().forEach((name) -> runSafely(() -> this.context.getBean(name)));
+			case EnvironmentChangeEvent _ when this.context.equals(event.getSource()) -> {
+				// With a bootstrap context, Spring Cloud's refresh does not run the
+				// import.
+				if (this.ready && !this.autoRefresh && hasBootstrapContext()) {
+					runSafely(this::refresh);
+				}
+			}
+			case ContextClosedEvent _ when this.context.equals(event.getSource()) -> this.report.withdraw();
+			default -> this.uses.gateway().onEvent(event, this::schedule);
 		}
 	}
 

@@ -33,7 +33,7 @@ public enum Dialect {
 			return Optional.of(" on conflict do nothing");
 		}
 
-		/** Asks, because PostgreSQL would log each rejected write as an error. */
+		// Asks, because PostgreSQL would log each rejected write as an error.
 		@Override
 		public boolean isKnownReadOnly(Connection connection) {
 			try (Statement statement = connection.createStatement();
@@ -52,19 +52,15 @@ public enum Dialect {
 
 		private static final int SYNTAX_ERROR = 1064;
 
-		/**
-		 * A plain update of a missing row would take a gap lock, so two first writes in
-		 * the same gap would deadlock. An insert locks only its own row.
-		 */
+		// A plain update of a missing row would take a gap lock, so two first writes in
+		// the same gap would deadlock. An insert locks only its own row.
 		@Override
 		public Optional<String> upsertClause() {
 			return Optional.of(" on duplicate key update last_token = greatest(last_token, ?)");
 		}
 
-		/**
-		 * The prefix affects only its own statement, and only MariaDB from the version in
-		 * the comment on.
-		 */
+		// The prefix affects only its own statement, and only MariaDB from the version in
+		// the comment on.
 		@Override
 		public ReadLock floorLock(Connection connection) throws SQLException {
 			// MySQL's driver reports MariaDB 10.11 as the version "5.5.5-10.11".
@@ -81,12 +77,10 @@ public enum Dialect {
 			return new ReadLock(prefix, "", shareLock().clause());
 		}
 
-		/**
-		 * Skips locked rows, because a writer locks its row and then waits for the floor.
-		 * The limit makes the server run the inner query on its own. The join order and
-		 * the index keep the outer query from scanning the rows that the inner one has
-		 * skipped.
-		 */
+		// Skips locked rows, because a writer locks its row and then waits for the floor.
+		// The limit makes the server run the inner query on its own. The join order and
+		// the index keep the outer query from scanning the rows that the inner one has
+		// skipped.
 		@Override
 		public int deleteBelow(Statement statement, String table, long token) throws SQLException {
 			if (!isKeyedByResource(statement, table)) {
@@ -120,7 +114,7 @@ public enum Dialect {
 	ORACLE(List.of("Oracle"), "schema-oracle.sql", ReadLock.FOR_UPDATE, ReadLock.NONE,
 			new Errors(Errors.code(942), Errors.code(60, 8177), Errors.NEVER), Trait.NO_FINAL_SEMICOLON,
 			Trait.NO_SAVEPOINT_RELEASE) {
-		/** The name is a reserved word. */
+		// The name is a reserved word.
 		@Override
 		public String resourceColumn() {
 			return "\"RESOURCE\"";
@@ -139,10 +133,8 @@ public enum Dialect {
 			new ReadLock("", " with (updlock, rowlock)", ""), new ReadLock("", " with (holdlock, rowlock)", ""),
 			new Errors(Errors.code(208), Errors.code(3960), Errors.ROLLBACK_STATE), Trait.NO_SAVEPOINT_RELEASE,
 			Trait.IGNORES_TRAILING_SPACES) {
-		/**
-		 * With {@code XACT_ABORT}, a duplicate key ends the transaction, and the driver
-		 * still returns to a savepoint. A query without a table begins no transaction.
-		 */
+		// With XACT_ABORT, a duplicate key ends the transaction, and the driver
+		// still returns to a savepoint. A query without a table begins no transaction.
 		@Override
 		public boolean survivesFailedInsert(Connection connection, boolean hadSavepoint) throws SQLException {
 			if (!hadSavepoint) {

@@ -363,12 +363,12 @@ final class ReplicaEndpoint {
 			.sendAsync(httpRequest.build(),
 					(response) -> BodySubscribers.mapping(BodySubscribers.ofByteArray(), (body) -> answer
 						.completeAsync(() -> ServiceResponse.of(this.url, response, body, sentAt), Runnable::run)));
-		CompletableFuture<?> unused = exchange.whenComplete((response, failure) -> {
+		var _ = exchange.whenComplete((response, failure) -> {
 			if (failure != null) {
 				answer.completeExceptionally(failure);
 			}
 		});
-		unused = answer.whenComplete((answered, failure) -> {
+		var _ = answer.whenComplete((answered, failure) -> {
 			if (failure != null) {
 				exchange.cancel(true);
 			}
@@ -393,7 +393,7 @@ final class ReplicaEndpoint {
 		this.closed = true;
 		// Does not wait: the client's thread ends after its connection.
 		this.webSocketClient.shutdown();
-		CompletableFuture<?> unused = this.connection.thenAccept((open) -> {
+		var _ = this.connection.thenAccept((open) -> {
 			if (open != null) {
 				open.close();
 			}

@@ -97,6 +97,7 @@ final class HoldingLock implements Lock {
 	}
 
 	@Override
+	@SuppressWarnings("InterruptedInCatchBlock")
 	public boolean tryLock(long time, TimeUnit unit) throws InterruptedException {
 		if (Thread.interrupted()) {
 			throw new InterruptedException();

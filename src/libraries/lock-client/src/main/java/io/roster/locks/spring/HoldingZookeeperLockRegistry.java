@@ -98,16 +98,18 @@ final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 		if (names.isEmpty()) {
 			return;
 		}
-		if (state == ConnectionState.SUSPENDED) {
-			log.warn("The ZooKeeper connection is suspended. These held locks may be lost: {}", names);
-			publish(new HeldLocksInDoubt(HeldLocksInDoubt.State.SUSPENDED, names));
-		}
-		else if (state == ConnectionState.LOST) {
-			log.error("The ZooKeeper session is lost. These locks are lost: {}", names);
-			publish(new HeldLocksInDoubt(HeldLocksInDoubt.State.LOST, names));
-		}
-		else if (state == ConnectionState.RECONNECTED) {
-			log.info("The ZooKeeper connection is back; held locks: {}", names);
+		switch (state) {
+			case SUSPENDED -> {
+				log.warn("The ZooKeeper connection is suspended. These held locks may be lost: {}", names);
+				publish(new HeldLocksInDoubt(HeldLocksInDoubt.State.SUSPENDED, names));
+			}
+			case LOST -> {
+				log.error("The ZooKeeper session is lost. These locks are lost: {}", names);
+				publish(new HeldLocksInDoubt(HeldLocksInDoubt.State.LOST, names));
+			}
+			case RECONNECTED -> log.info("The ZooKeeper connection is back; held locks: {}", names);
+			default -> {
+			}
 		}
 	}
 

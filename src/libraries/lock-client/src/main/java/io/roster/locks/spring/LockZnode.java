@@ -124,6 +124,7 @@ final class LockZnode {
 	 * Deletes the znode. Blocks like {@link #exists()}, but uninterruptibly.
 	 * @return {@code false} if the znode or its session was already gone
 	 */
+	@SuppressWarnings("InterruptedInCatchBlock")
 	boolean delete() throws Exception {
 		boolean interrupted = Thread.interrupted();
 		AtomicBoolean mayBeRepeated = new AtomicBoolean();

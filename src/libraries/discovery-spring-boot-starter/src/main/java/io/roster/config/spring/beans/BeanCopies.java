@@ -49,9 +49,7 @@ final class BeanCopies {
 				return copy;
 			}
 
-			/**
-			 * Returns {@code null}, so that Spring skips all later post-processors.
-			 */
+			// Returns null, so that Spring skips all later post-processors.
 			@Override
 			public @Nullable Object postProcessAfterInitialization(Object copy, String beanName) {
 				return null;

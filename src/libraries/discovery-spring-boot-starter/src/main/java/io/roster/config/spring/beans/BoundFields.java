@@ -101,7 +101,7 @@ record BoundFields(BeanMethods bean, BiFunction<Class<?>, List<Method>, Reads> t
 		if (field != null && index + 1 < name.getNumberOfElements() && isChangedInPlace(field.getType())) {
 			path.addAll(path(field.getType(), name, index + 1));
 		}
-		return path;
+		return List.copyOf(path);
 	}
 
 	/**

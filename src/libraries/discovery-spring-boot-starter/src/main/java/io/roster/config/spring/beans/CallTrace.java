@@ -189,7 +189,7 @@ final class CallTrace {
 				targets.add(new Visit(implementation, implementation, call, isResultKept));
 			}
 		}
-		return targets;
+		return List.copyOf(targets);
 	}
 
 	private boolean isFollowed(Call call, Class<?> caller) {

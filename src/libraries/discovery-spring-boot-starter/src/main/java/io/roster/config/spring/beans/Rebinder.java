@@ -231,10 +231,8 @@ public final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor
 				return super.onStart(name, target, context);
 			}
 
-			/**
-			 * Skips the final validation during a rebinding, where the skipped properties
-			 * would count as unknown. The copy has already been validated.
-			 */
+			// Skips the final validation during a rebinding, where the skipped properties
+			// would count as unknown. The copy has already been validated.
 			@Override
 			public void onFinish(ConfigurationPropertyName name, Bindable<?> target, BindContext context,
 					@Nullable Object result) throws Exception {

@@ -47,7 +47,7 @@ public final class PeerReports {
 			for (String bucket : ReportNode.BUCKETS) {
 				reports.addAll(readBelow(bucket, application));
 			}
-			return reports;
+			return List.copyOf(reports);
 		}
 		catch (Exception ex) {
 			ThreadUtils.checkInterrupted(ex);

@@ -124,6 +124,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 		return chooseWhenSupplied(request, attempts, lane);
 	}
 
+	@SuppressWarnings("ReferenceEquality") // the same supplier
 	private Mono<Response<ServiceInstance>> chooseWhenSupplied(Request<?> request, Attempts attempts,
 			List<ServiceInstance> lane) {
 		ServiceInstanceListSupplier supplier = this.instances.obtain();
@@ -201,6 +202,7 @@ final class LeastRequestsLoadBalancer implements ReactorServiceInstanceLoadBalan
 	 * filtering suppliers are kept: an instance that they exclude, for example for its
 	 * API version, must never receive the request.
 	 */
+	@SuppressWarnings("ReferenceEquality") // the same supplier
 	private static ServiceInstanceListSupplier withoutPreferences(ServiceInstanceListSupplier supplier) {
 		boolean appliesPreference = supplier instanceof RequestBasedStickySessionServiceInstanceListSupplier
 				|| supplier instanceof SameInstancePreferenceServiceInstanceListSupplier

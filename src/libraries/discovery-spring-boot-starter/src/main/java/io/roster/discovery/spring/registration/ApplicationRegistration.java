@@ -166,6 +166,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	 * @param port the port of a Spring Boot web server, or {@code null} for any other
 	 * server
 	 */
+	@SuppressWarnings("ReferenceEquality") // the same context
 	synchronized void serverStarted(ConfigurableApplicationContext context, @Nullable Integer port) {
 		if (context != this.servingContext) {
 			boolean takesOver = !hasServer() || (this.localPort == null && isRegisteredAt(port));
@@ -204,6 +205,7 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	/**
 	 * Returns whether the given object is the serving context.
 	 */
+	@SuppressWarnings("ReferenceEquality") // the same context
 	synchronized boolean isServedBy(Object context) {
 		return context == this.servingContext;
 	}

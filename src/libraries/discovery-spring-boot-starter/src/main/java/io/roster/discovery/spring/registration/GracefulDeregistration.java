@@ -89,6 +89,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 * server has been registered instead.
 	 */
 	@Override
+	@SuppressWarnings("ReferenceEquality") // the same context
 	public void onApplicationEvent(WebServerInitializedEvent event) {
 		if (WebServerApplicationContext.hasServerNamespace(event.getApplicationContext(), "management")) {
 			return;
@@ -120,6 +121,7 @@ final class GracefulDeregistration implements SmartLifecycle, ApplicationListene
 	 */
 	@EventListener
 	@Order(1)
+	@SuppressWarnings("ReferenceEquality") // the same context
 	void contextClosed(ContextClosedEvent event) {
 		if (event.getApplicationContext() == this.context) {
 			deregisterAndWait();

@@ -25,6 +25,7 @@ public final class DaemonThreads implements ThreadFactory {
 	/**
 	 * An ancestor of Roster's loader, as the JDK's threads have, lacks the application.
 	 */
+	@SuppressWarnings("ReferenceEquality") // the same class loader
 	private static ClassLoader applicationClassLoader() {
 		ClassLoader own = DaemonThreads.class.getClassLoader();
 		ClassLoader context = Thread.currentThread().getContextClassLoader();

@@ -43,7 +43,7 @@ record Property(AttributeMapping mapping, @Nullable Object loaded, @Nullable Obj
 					ValueComparison.partOf(type, this.current, i));
 			parts.addAll(part.flatten());
 		}
-		return parts;
+		return List.copyOf(parts);
 	}
 
 	/**

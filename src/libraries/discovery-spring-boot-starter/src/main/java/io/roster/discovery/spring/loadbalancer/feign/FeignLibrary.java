@@ -61,7 +61,7 @@ record FeignLibrary(Client client) {
 				delegates.add(delegate);
 			}
 		}, FeignLibrary::isReadableClient);
-		return delegates;
+		return List.copyOf(delegates);
 	}
 
 	private static boolean isReadableClient(Field field) {

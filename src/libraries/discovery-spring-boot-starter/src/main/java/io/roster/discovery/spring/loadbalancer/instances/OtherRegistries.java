@@ -290,6 +290,7 @@ public final class OtherRegistries {
 		/**
 		 * Returns whether this result was merged from the very same list objects.
 		 */
+		@SuppressWarnings("ReferenceEquality") // a changed list is a new one
 		boolean hasInputs(List<ServiceInstance> routable, List<Instance> all, List<ServiceInstance> others) {
 			return this.routable == routable && this.all == all && this.others == others;
 		}

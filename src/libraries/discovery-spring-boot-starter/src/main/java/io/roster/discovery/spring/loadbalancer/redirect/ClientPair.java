@@ -118,6 +118,7 @@ public abstract class ClientPair<C> implements DisposableBean {
 		return result;
 	}
 
+	@SuppressWarnings("ReferenceEquality") // the same client
 	private void applyToBalanced(Method method, @Nullable Object... arguments) throws Throwable {
 		ReflectionUtils.makeAccessible(method);
 		if (this.balanced == null) {

@@ -25,7 +25,7 @@ final class OperandStack implements Opcodes {
 	}
 
 	int pop() {
-		return this.origins.isEmpty() ? UNKNOWN : this.origins.remove(this.origins.size() - 1);
+		return this.origins.isEmpty() ? UNKNOWN : this.origins.removeLast();
 	}
 
 	/** Returns the removed entries in the order in which they were pushed. */

@@ -268,17 +268,11 @@ public final class Occurrence {
 	}
 
 	private void onWaitFailed(Throwable failure) {
-		if (failure instanceof CancellationException) {
-			reportBusy();
-		}
-		else if (failure instanceof LockUnavailableException) {
-			postpone(failure);
-		}
-		else if (failure instanceof IllegalStateException) {
-			reportSkipped(Reason.STOPPED, failure.toString());
-		}
-		else {
-			reportSkipped(Reason.FAILED, failure.toString());
+		switch (failure) {
+			case CancellationException _ -> reportBusy();
+			case LockUnavailableException _ -> postpone(failure);
+			case IllegalStateException _ -> reportSkipped(Reason.STOPPED, failure.toString());
+			default -> reportSkipped(Reason.FAILED, failure.toString());
 		}
 	}
 
