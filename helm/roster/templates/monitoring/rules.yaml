@@ -126,6 +126,15 @@ spec:
           "expr" (printf "max(roster_locks_deadlocks{%s}) > 0" $locks)
           "summary" "Owners of locks wait for each other."
           "description" "They wait until a lease of one of them ends.") }}
+        {{- include "roster.alert" (dict
+          "root" $
+          "name" "RosterTaskFailed"
+          "severity" "warning"
+          "for" "1m"
+          "window" 10
+          "expr" (printf "max by (application, task, id) (roster_tasks_failed{%s}) > 0" $locks)
+          "summary" "A run of the task {{ $labels.task }} has failed or was lost, and no success has followed."
+          "description" "The command roster tasks {{ $labels.id }} lists its runs, with their instances.") }}
         {{- /* increase() extrapolates. Without round(), exactly ten events would count as more than ten. */}}
         {{- include "roster.alert" (dict
           "root" $

@@ -113,6 +113,16 @@ groups:
     annotations:
       summary: Owners of locks wait for each other.
       description: They wait until a lease of one of them ends.
+  - alert: RosterTaskFailed
+    expr: (max by (application, task, id) (roster_tasks_failed{job=~"roster|roster-lock-service"}) > 0) or (max_over_time((max
+      by (application, task, id) (roster_tasks_failed{job=~"roster|roster-lock-service"}) > 0)[3m:15s]) and count_over_time((max
+      by (application, task, id) (roster_tasks_failed{job=~"roster|roster-lock-service"}) > 0)[10m:15s]) > 10)
+    for: 1m
+    labels:
+      severity: warning
+    annotations:
+      summary: A run of the task {{ $labels.task }} has failed or was lost, and no success has followed.
+      description: The command roster tasks {{ $labels.id }} lists its runs, with their instances.
   - alert: RosterLeasesExpire
     expr: round(sum(increase(roster_locks_expiries_total{job=~"roster|roster-lock-service"}[15m]))) > 10
     for: 5m

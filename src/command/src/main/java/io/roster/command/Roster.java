@@ -30,6 +30,7 @@ import io.roster.command.status.DoctorCommand;
 import io.roster.command.status.StatusCommand;
 import io.roster.command.subcommand.RootCommand;
 import io.roster.command.subcommand.Subcommand;
+import io.roster.command.tasks.TasksCommand;
 import io.roster.command.teams.TeamsCommand;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
@@ -74,6 +75,7 @@ public final class Roster implements RootCommand {
 		COMMANDS.put("lock", LockCommand::new);
 		COMMANDS.put("locks", LocksCommand::new);
 		COMMANDS.put("revoke", RevokeCommand::new);
+		COMMANDS.put("tasks", TasksCommand::new);
 		COMMANDS.put("config", ConfigCommand::new);
 		COMMANDS.put("backup", BackupCommand::new);
 		COMMANDS.put("restore", RestoreCommand::new);

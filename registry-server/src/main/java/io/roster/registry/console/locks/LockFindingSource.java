@@ -1,6 +1,7 @@
 package io.roster.registry.console.locks;
 
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -16,12 +17,14 @@ import io.roster.registry.shared.findings.Sentences;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.MissingNode;
 
 import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists deadlocks and long waits, or that the lock service does not work.
+ * Lists deadlocks, long waits and the trouble of scheduled tasks, or that the lock
+ * service does not work.
  */
 @Component
 @Order(60)
@@ -49,6 +52,7 @@ class LockFindingSource implements FindingSource {
 			Set<String> deadlocked = addDeadlocks(report, readCurrent("/deadlocks", authorization));
 			addLongWaits(report, locks, deadlocked);
 			summarize(report, locks);
+			addTasks(report, locks, authorization);
 		}
 		catch (LockServiceException ex) {
 			report.summarize("Locks", "unknown");
@@ -121,10 +125,40 @@ class LockFindingSource implements FindingSource {
 		List<JsonNode> locks = list.path("locks").valueStream().filter((lock) -> !lock.has("task")).toList();
 		report.summarize("Locks", "%d held, %d waiting".formatted(totals.path("held").asInt(sum(locks, "holders")),
 				totals.path("waiting").asInt(sum(locks, "waiters"))));
-		int tasks = totals.path("tasks").asInt(list.path("locks").size() - locks.size());
-		if (tasks > 0) {
-			report.summarize("Tasks", Sentences.count(tasks, "scheduled task"));
+	}
+
+	private void addTasks(PartReport report, JsonNode locks, @Nullable String authorization) {
+		JsonNode tasks = readTasks(report, authorization);
+		TaskFindings.add(report, tasks, Instant.now());
+		int count = countTasks(tasks, locks);
+		if (count > 0) {
+			report.summarize("Tasks", Sentences.count(count, "scheduled task"));
 		}
+	}
+
+	private JsonNode readTasks(PartReport report, @Nullable String authorization) {
+		try {
+			return this.client.readIfPresent("/tasks", authorization).path("tasks");
+		}
+		catch (LockServiceException ex) {
+			report.addUnread(Finding.of("unread", Level.WARNING, "",
+					"Whether scheduled tasks have failed is unknown: " + ex.getMessage()));
+			return MissingNode.getInstance();
+		}
+	}
+
+	/** Counts the tasks with recorded runs, and those that have only a claim. */
+	private static int countTasks(JsonNode tasks, JsonNode locks) {
+		Set<String> recorded = tasks.valueStream()
+			.map((task) -> task.path("name").asString())
+			.collect(Collectors.toSet());
+		List<String> claimed = locks.path("locks")
+			.valueStream()
+			.filter((lock) -> lock.has("task"))
+			.map((lock) -> lock.at("/task/name").asString())
+			.toList();
+		int onlyClaimed = (int) claimed.stream().filter((name) -> !recorded.contains(name)).count();
+		return Math.max(tasks.size() + onlyClaimed, locks.at("/all/tasks").asInt(claimed.size()));
 	}
 
 	private static int sum(List<JsonNode> locks, String field) {

@@ -158,7 +158,19 @@ class LockServiceClient {
 	 * Reads like {@link #read(String, String)}, and also gives up after the given time.
 	 */
 	JsonNode read(String path, @Nullable String authorization, Duration timeout) {
-		HttpResponse<byte[]> response = call("GET", path, null, authorization, timeout);
+		return parse(call("GET", path, null, authorization, timeout));
+	}
+
+	/**
+	 * Reads like {@link #read(String, String)}, but returns a missing node for a resource
+	 * that the lock service does not have.
+	 */
+	JsonNode readIfPresent(String path, @Nullable String authorization) {
+		HttpResponse<byte[]> response = call("GET", path, null, authorization);
+		return (response.statusCode() == 404) ? this.json.missingNode() : parse(response);
+	}
+
+	private JsonNode parse(HttpResponse<byte[]> response) {
 		requireOk(response.statusCode());
 		try {
 			return this.json.readTree(response.body());

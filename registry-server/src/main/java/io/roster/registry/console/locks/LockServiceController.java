@@ -13,6 +13,7 @@ import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.http.HttpHeaders;
+import org.springframework.http.HttpStatus;
 import org.springframework.http.MediaType;
 import org.springframework.http.ResponseEntity;
 import org.springframework.web.bind.annotation.DeleteMapping;
@@ -121,6 +122,26 @@ class LockServiceController {
 				+ "?reason=" + UriUtils.encode(reason, StandardCharsets.UTF_8), null, request);
 	}
 
+	@GetMapping("/tasks")
+	ResponseEntity<byte[]> tasks(@RequestParam(defaultValue = "false") boolean runs,
+			@RequestParam(required = false) @Nullable String application,
+			@RequestParam(required = false) @Nullable String name, HttpServletRequest request) {
+		String query = parameter("application", application) + parameter("name", name);
+		return forward("GET", "/tasks?runs=" + runs + query, null, request);
+	}
+
+	@GetMapping("/tasks/{id}")
+	ResponseEntity<byte[]> task(@PathVariable String id, HttpServletRequest request) {
+		return forward("GET", "/tasks/" + encodeSegment("id", id), null, request);
+	}
+
+	@DeleteMapping("/tasks/{id}")
+	ResponseEntity<byte[]> forgetTask(@PathVariable String id, @RequestParam(required = false) @Nullable String lastRun,
+			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
+		String query = parameter("lastRun", lastRun) + parameter("reason", reason);
+		return forward("DELETE", "/tasks/" + encodeSegment("id", id) + query.replaceFirst("&", "?"), null, request);
+	}
+
 	/**
 	 * Responds with the problem {@code NO_LOCK_SERVICE} if no lock service is configured,
 	 * and with {@code LOCK_SERVICE_UNREACHABLE} for any other failure. The member
@@ -137,6 +158,9 @@ class LockServiceController {
 			HttpServletRequest request) {
 		HttpResponse<byte[]> response = this.lockServiceClient.call(method, path, body,
 				request.getHeader(HttpHeaders.AUTHORIZATION));
+		if (response.statusCode() == HttpStatus.NO_CONTENT.value()) {
+			return ResponseEntity.noContent().build();
+		}
 		MediaType type = response.headers()
 			.firstValue(HttpHeaders.CONTENT_TYPE)
 			.map(MediaType::parseMediaType)

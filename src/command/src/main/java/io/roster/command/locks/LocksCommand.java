@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
  * or the queue of one lock.
  */
 @Command(name = "locks",
-		description = "List the locks in use and the scheduled tasks, or the holders and waiters of one lock.")
+		description = "List the locks in use and the claims of scheduled tasks, or the holders and waiters of one lock.")
 public final class LocksCommand extends Subcommand implements Callable<Integer> {
 
 	@Parameters(arity = "0..1", paramLabel = "LOCK", description = "The name of a lock.")

@@ -57,18 +57,6 @@ public record TaskReport(List<Task> tasks, int count) {
 	}
 
 	/**
-	 * Returns a line for each of the first tasks up to the limit, and a line that counts
-	 * the others, if there are any.
-	 */
-	public List<String> lines(int limit) {
-		List<String> lines = new ArrayList<>(this.tasks.stream().limit(limit).map(Task::line).toList());
-		if (this.count > lines.size()) {
-			lines.add("%d not shown. See: roster locks".formatted(this.count - lines.size()));
-		}
-		return lines;
-	}
-
-	/**
 	 * A scheduled task, with its last due time, the name of the lock that stores its
 	 * claims, and the application that the last claim names.
 	 */
@@ -88,7 +76,7 @@ public record TaskReport(List<Task> tasks, int count) {
 		 * Returns the name, the last due time and the application, if known, such as
 		 * "Shop.mail: last due 12:00:00, claimed by shop".
 		 */
-		String line() {
+		public String line() {
 			String line = "%s: last due %s".formatted(this.name, Terminal.formatTime(this.due));
 			return (this.application != null) ? line + ", claimed by " + this.application : line;
 		}

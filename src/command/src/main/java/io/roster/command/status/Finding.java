@@ -31,7 +31,8 @@ record Finding(String level, ProblemMessage message) {
 			"instances are ejected by most callers. See the console", "wait",
 			"owners hold locks that others wait for. See: roster locks", "refused",
 			"values are refused. See: roster config get APPLICATION", "missed",
-			"applications have started without stored values. See the console");
+			"applications have started without stored values. See the console", "task-failed",
+			"tasks have failed. See: roster tasks");
 
 	static Finding of(String level, String text) {
 		return new Finding(level, new ProblemMessage(text, null));

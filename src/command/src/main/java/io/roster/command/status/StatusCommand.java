@@ -5,12 +5,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.locks.TaskReport;
 import io.roster.command.subcommand.Subcommand;
+import io.roster.command.tasks.RecordedTask;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
 import picocli.CommandLine.Command;
@@ -29,6 +33,7 @@ import picocli.CommandLine.Command;
 		"A service gives 2 while a caller sees too many of its requests fail, by default 20 percent or more. "
 				+ "The percentage shown covers only the affected callers. "
 				+ "An instance that most of its callers have ejected gives 1. Other trouble of callers is only named.",
+		"A scheduled task gives 1 from a failed or lost run until its next success.",
 		"A deadlock gives 2. So does a lock service that is gone, if it is configured or has answered before. "
 				+ "See 'Findings' in the manual for all findings." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:all is well", "1:something needs attention",
@@ -116,13 +121,30 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 
 	private void collectTasks(Api api) {
 		try {
-			TaskReport tasks = TaskReport.of(api.read("/lock-service/locks").requireSuccess());
-			this.details.put(TASKS, tasks.lines(MAX_LISTED_TASKS));
-			this.fields.put("claims", tasks.tasks().stream().map(TaskReport.Task::json).toList());
+			TaskReport claims = TaskReport.of(api.read("/lock-service/locks").requireSuccess());
+			this.fields.put("claims", claims.tasks().stream().map(TaskReport.Task::json).toList());
+			Api.Response response = api.read(RecordedTask.PATH);
+			List<RecordedTask> recorded = response.isProblem("not-found") ? List.of() : RecordedTask.listOf(response);
+			this.details.put(TASKS, taskLines(recorded, claims));
 		}
 		catch (Failure ex) {
 			this.details.put(TASKS, List.of("not listed: " + ex.getMessage()));
 		}
+	}
+
+	/** A task has only a claim if its client or the lock service records no runs. */
+	private static List<String> taskLines(List<RecordedTask> recorded, TaskReport claims) {
+		Set<String> names = recorded.stream().map(RecordedTask::name).collect(Collectors.toSet());
+		List<String> all = Stream
+			.concat(recorded.stream().sorted(RecordedTask.WORST_FIRST).map(RecordedTask::line),
+					claims.tasks().stream().filter((claim) -> !names.contains(claim.name())).map(TaskReport.Task::line))
+			.toList();
+		List<String> lines = new ArrayList<>(all.stream().limit(MAX_LISTED_TASKS).toList());
+		int omitted = Math.max(all.size(), claims.count()) - lines.size();
+		if (omitted > 0) {
+			lines.add("%d not shown. See: roster %s".formatted(omitted, recorded.isEmpty() ? "locks" : "tasks"));
+		}
+		return lines;
 	}
 
 	private void printTopic(String topic, String text) {

@@ -76,6 +76,26 @@ class StatusCommandTests {
 	}
 
 	@Test
+	void aTaskShowsItsLastResultAndOnlyATaskWithoutRunsItsClaim() throws Exception {
+		String time = Terminal.formatTime("2020-01-15T04:00:00Z");
+		this.server.answer("GET /findings", "{'findings':[],'summary':{'Tasks':'3 scheduled tasks'}}");
+		this.server.answer("GET /lock-service/locks", """
+				{'locks':[{'name':'task:A.ok:0123abcd','task':{'name':'A.ok','due':'2020-01-15T04:00:00Z'}},
+				{'name':'task:C.old:0123abcd','task':{'name':'C.old','due':'2020-01-15T04:00:00Z'}}]}""");
+		this.server.answer("GET /lock-service/tasks", """
+				{'tasks':[{'name':'A.ok','lastRun':{'id':'1','result':'SUCCEEDED','start':'2020-01-15T04:00:00Z'}},
+				{'name':'B.hangs','application':'shop','runningSince':'2020-01-15T04:00:00Z',
+				'lastRun':{'id':'2','result':'RUNNING','start':'2020-01-15T04:00:00Z'}}]}""");
+		assertThat(this.server.run("status").lines()).map(String::strip)
+			.containsSequence("B.hangs of shop: running since " + time, "A.ok: succeeded " + time,
+					"C.old: last due " + time, "All is well.");
+		assertThat(this.server.run("status", "--json").json().getArray("claims")).hasSize(2);
+
+		this.server.answer("GET /lock-service/tasks", 404, "{'type':'urn:roster:problem:not-found'}");
+		assertThat(this.server.run("status").lines()).map(String::strip).contains("A.ok: last due " + time);
+	}
+
+	@Test
 	void observersAreCountedIfNoVoterIsKnown() {
 		this.server.answer("GET /ensemble",
 				"{'quorum':true,'members':[{'address':'zk4','role':'observer','voter':false,'answers':true,'state':'serving'}],'findings':[]}");

@@ -1,0 +1,116 @@
+package io.roster.command.tasks;
+
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+import io.roster.command.Run;
+import io.roster.command.StubServer;
+import io.roster.command.terminal.Terminal;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.RegisterExtension;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+class TasksCommandTests {
+
+	private static final String ALL = "GET /lock-service/tasks";
+
+	private static final String BY_NAME = ALL + "?name=Shop.mail&runs=true";
+
+	private static final String SKIPPED = """
+			{'id':'r4','result':'SKIPPED','start':'2020-01-04T04:00:00Z','owner':'bob','reason':'BUSY','holder':'ann'}""";
+
+	private static final String RUNNING = "{'id':'r3','result':'RUNNING','start':'2020-01-03T04:00:00Z','owner':'ann'}";
+
+	private static final String FAILED = """
+			{'id':'r2','result':'FAILED','due':'2020-01-02T04:00:00Z','start':'2020-01-02T04:00:00Z','durationMs':120,
+			'owner':'ann','endpoint':'10.0.0.1:80','exception':'java.io.IOException'}""";
+
+	private static final String SUCCEEDED = """
+			{'id':'r1','result':'SUCCEEDED','start':'2020-01-01T04:00:00Z','durationMs':61000,'owner':'ann'}""";
+
+	private static final String MAIL = """
+			{'id':'mail-1','name':'Shop.mail','application':'shop','lastRun':%s,'runningSince':'2020-01-03T04:00:00Z',
+			'failure':%s,'lastSuccess':%s,'nextDue':'2020-01-05T04:00:00Z','overdue':false,'runs':[%s]}"""
+		.formatted(SKIPPED, FAILED, SUCCEEDED, String.join(",", SKIPPED, RUNNING, FAILED, SUCCEEDED));
+
+	private static final String SHEDLOCK = """
+			{'id':'report-2','name':'report\\u001b','nextDue':'2020-01-02T04:00:00Z','overdue':true,
+			'lastRun':{'id':'s1','result':'ENDED','start':'2020-01-01T04:00:00Z','durationMs':5,'owner':'ann'}}""";
+
+	@RegisterExtension
+	final StubServer server = new StubServer();
+
+	@Test
+	void aSkipHidesNeitherAFailureNorARunThatHangs() {
+		this.server.answer(ALL, "{'tasks':[%s,%s]}".formatted(MAIL, SHEDLOCK));
+		assertThat(cells(this.server.run("tasks"))).containsExactly(
+				"TASK|APPLICATION|LAST RUN|RESULT|DURATION|LAST SUCCESS|NEXT DUE",
+				"Shop.mail|shop|%s|skipped, running since %s, failed %s|%s|%s".formatted(day(4), day(3), day(2), day(1),
+						day(5)),
+				"report\\u001b|%s|ended|5ms|-|%s, overdue".formatted(day(1), day(2)));
+	}
+
+	@Test
+	void eachRunHasItsInstanceAndItsCause() throws Exception {
+		this.server.answer(BY_NAME, "{'tasks':[%s]}".formatted(MAIL));
+		List<String> lines = cells(this.server.run("tasks", "Shop.mail"));
+		assertThat(lines).containsSubsequence("Task|Shop.mail of shop", "Id|mail-1", "Last success|" + day(1),
+				"|%s|bob|skipped: the lock was held by ann".formatted(day(4)),
+				"%s|%s|120ms|10.0.0.1:80|failed: java.io.IOException".formatted(day(2), day(2)),
+				"|%s|1m 1s|ann|succeeded".formatted(day(1)));
+		assertThat(lines).anyMatch((line) -> line.matches(".*\\|\\d+d.*\\|ann\\|running"));
+		assertThat(this.server.run("tasks", "Shop.mail", "--json").json().getArray("tasks")).hasSize(1);
+	}
+
+	@Test
+	void anUnknownTaskFailsButAnEmptyListDoesNot() {
+		this.server.answer(ALL, "{'tasks':[]}");
+		this.server.answer(BY_NAME, "{'tasks':[]}");
+		assertThat(this.server.run("tasks").lines()).containsExactly("No run of a task is recorded.");
+		this.server.run("tasks", "Shop.mail").assertFailed(1, "no run of the task Shop.mail");
+	}
+
+	@Test
+	void staleDataDoesNotSayThatATaskIsUnknown() {
+		this.server.answer(BY_NAME, 200, "{\"tasks\":[]}".getBytes(StandardCharsets.UTF_8),
+				Map.of("Roster-Stale", "true"));
+		this.server.run("tasks", "Shop.mail").assertFailed(69, "ZooKeeper does not answer");
+	}
+
+	@Test
+	void anOldServerIsNamedAsTheCause() {
+		this.server.answer(ALL, 404, "{'type':'urn:roster:problem:not-found'}");
+		this.server.run("tasks").assertFailed(1, "lock-service are not older");
+	}
+
+	@Test
+	void aTaskIsForgottenOnlyWithTheRunThatWasRead() {
+		this.server.answer(ALL + "?application=shop&name=Shop.mail&runs=true", "{'tasks':[%s]}".formatted(MAIL));
+		this.server.answer("DELETE /lock-service/tasks/mail-1?lastRun=r4&reason=is%20gone", 204, "");
+		this.server.answer("DELETE /lock-service/tasks/mail-1?lastRun=r2", 412, "{'detail':'It has run again.'}");
+		assertThat(this.server.run("tasks", "forget", "Shop.mail", "--application", "shop", "--why", "is gone").lines())
+			.singleElement()
+			.asString()
+			.startsWith("Forgot the task Shop.mail of shop.");
+		this.server.run("tasks", "forget", "Shop.mail", "--application", "shop", "--last-run", "r2")
+			.assertFailed(1, "It has run again.");
+	}
+
+	@Test
+	void anAmbiguousNameForgetsNothing() {
+		this.server.answer(BY_NAME, "{'tasks':[%s,%s]}".formatted(MAIL, MAIL.replace("mail-1", "mail-2")));
+		this.server.run("tasks", "forget", "Shop.mail").assertFailed(1, "mail-1, mail-2");
+		assertThat(this.server.calls()).containsExactly(BY_NAME);
+	}
+
+	private static List<String> cells(Run run) {
+		return run.lines().stream().map((line) -> line.replaceAll(" {2,}", "|")).toList();
+	}
+
+	private static String day(int day) {
+		return Terminal.formatTime("2020-01-0%dT04:00:00Z".formatted(day));
+	}
+
+}
