@@ -237,6 +237,7 @@ class LeaseCallsTests {
 		assertThat(waiting.status()).isEqualTo(202);
 		assertThat(waiting.field("state")).isEqualTo("WAITING");
 		assertThat(waiting.json().path("position").intValue()).isEqualTo(1);
+		assertThat(waiting.json().path("holder").propertyNames()).containsExactlyInAnyOrder("lock", "owner", "sinceMs");
 		assertThat(waiting.json().has("fencingToken")).isFalse();
 		JsonNode queue = replica.queue(this.lock).json();
 		assertThat(queue.path("waiters")).hasSize(1);

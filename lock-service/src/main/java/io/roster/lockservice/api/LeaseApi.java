@@ -130,7 +130,8 @@ interface LeaseApi {
 	@ApiResponse(responseCode = "202",
 			description = "The wait has passed, and the lease still waits. Its place is kept for the TTL. The "
 					+ "same call continues to wait. DELETE leaves the queue. A call with the wait 0s gets this "
-					+ "answer if another call has put the lease into the queue before.",
+					+ "answer if another call has put the lease into the queue before. The field holder names "
+					+ "the first holder, and how long it has held the lock.",
 			content = @Content(mediaType = "application/json", schema = @Schema(implementation = Lease.class),
 					examples = @ExampleObject(WAITING)))
 	@ApiResponse(responseCode = "409",

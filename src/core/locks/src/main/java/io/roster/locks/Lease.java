@@ -26,10 +26,13 @@ import org.jspecify.annotations.Nullable;
  * For a waiting lease, how long its place is kept
  * @param locks the names of all locks of the lease, as originally requested; not part of
  * the JSON of a single-lock lease
+ * @param holder the holder that blocks the lease; present only when the wait of an
+ * acquire has passed
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Lease(String lock, String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
-		@Nullable String fencingToken, String ttl, long expiresInMs, @JsonIgnore List<String> locks) {
+		@Nullable String fencingToken, String ttl, long expiresInMs, @JsonIgnore List<String> locks,
+		@Nullable Holder holder) {
 
 	/**
 	 * Copies {@code locks}. If that list is absent, as in JSON, it defaults to the single
@@ -62,7 +65,17 @@ public record Lease(String lock, String lease, @Nullable String owner, Mode mode
 	 */
 	public Lease(String lock, String lease, @Nullable String owner, Mode mode, LeaseState state, int position,
 			@Nullable String fencingToken, String ttl, long expiresInMs) {
-		this(lock, lease, owner, mode, state, position, fencingToken, ttl, expiresInMs, List.of(lock));
+		this(lock, lease, owner, mode, state, position, fencingToken, ttl, expiresInMs, List.of(lock), null);
+	}
+
+	/**
+	 * Returns a copy of this lease with the holder that blocks it.
+	 * @param blocker the holder, or {@code null} if there is none
+	 * @return the new lease
+	 */
+	public Lease behind(@Nullable Holder blocker) {
+		return new Lease(this.lock, this.lease, this.owner, this.mode, this.state, this.position, this.fencingToken,
+				this.ttl, this.expiresInMs, this.locks, blocker);
 	}
 
 }

@@ -9,7 +9,10 @@ import java.util.List;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockTimeoutException;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.beans.factory.annotation.Value;
@@ -17,6 +20,7 @@ import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 @SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "spring.cloud.zookeeper.enabled=false")
 @EmbeddedRoster
@@ -57,6 +61,21 @@ class EmbeddedLocksTests {
 			assertThat(this.locks.tryAcquire("bike-2", AT_ONCE)).isEmpty();
 		}
 		assertThat(this.locks.tryAcquire("bike-2", AT_ONCE)).isPresent();
+	}
+
+	@ParameterizedTest
+	@ValueSource(ints = { 0, 50 })
+	void timeoutNamesTheHolderOfTheBusyLock(int waitMillis) throws InterruptedException {
+		AcquireOptions impatient = AT_ONCE.withMaxWait(Duration.ofMillis(waitMillis));
+		String holder = ".*: billing-1 has held bike-5 for at least PT[\\d.]+S";
+		try (HeldLock _ = this.locks.acquire("bike-5", AT_ONCE.withOwner("billing-1"))) {
+			assertThatExceptionOfType(LockTimeoutException.class)
+				.isThrownBy(() -> this.locks.acquire("bike-5", impatient))
+				.withMessageMatching(holder);
+			assertThatExceptionOfType(LockTimeoutException.class)
+				.isThrownBy(() -> this.locks.acquireAll(List.of("bike-4", "bike-5"), impatient))
+				.withMessageMatching(holder);
+		}
 	}
 
 	@Test

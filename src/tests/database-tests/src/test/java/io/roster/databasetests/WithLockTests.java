@@ -597,7 +597,8 @@ class WithLockTests {
 			assertThatExceptionOfType(LockTimeoutException.class)
 				.isThrownBy(() -> one.getBean(TransactionTemplate.class)
 					.executeWithoutResult((transaction) -> methods(one).impatient(this.id)))
-				.withMessageContainingAll("counter-" + this.id, "Methods.impatient", "connections of the pool");
+				.withMessageContainingAll("counter-" + this.id, "Methods.impatient", "has held counter-" + this.id,
+						"connections of the pool");
 		}
 		assertThat(methods(one).optional(this.id)).contains(this.id);
 		assertThat(observed).noneMatch((line) -> line.contains(this.id))

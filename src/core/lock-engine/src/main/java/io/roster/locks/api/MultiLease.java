@@ -3,6 +3,7 @@ package io.roster.locks.api;
 import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.locks.Holder;
 import io.roster.locks.Lease;
 import io.roster.locks.LeaseState;
 import org.jspecify.annotations.Nullable;
@@ -18,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * waiting
  * @param ttl how long the lease lives after a write, such as {@code 30s}
  * @param expiresInMs the remaining lifetime, as defined by {@link Lease#expiresInMs()}
+ * @param holder the holder that blocks the lease, as defined by {@link Lease#holder()}
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record MultiLease(String lease, @Nullable String owner, List<String> locks, LeaseState state,
-		@Nullable String fencingToken, String ttl, long expiresInMs) {
+		@Nullable String fencingToken, String ttl, long expiresInMs, @Nullable Holder holder) {
 
 	/**
 	 * Converts the {@link Lease} in a successful response to the multi-lock format.
@@ -31,8 +33,9 @@ public record MultiLease(String lease, @Nullable String owner, List<String> lock
 	 */
 	public static LockApiResponse convertIfMultiLock(boolean isMultiLock, LockApiResponse answer) {
 		if (isMultiLock && answer instanceof LockApiResponse.Success success && success.body() instanceof Lease lease) {
-			return new LockApiResponse.Success(success.status(), new MultiLease(lease.lease(), lease.owner(),
-					lease.locks(), lease.state(), lease.fencingToken(), lease.ttl(), lease.expiresInMs()));
+			return new LockApiResponse.Success(success.status(),
+					new MultiLease(lease.lease(), lease.owner(), lease.locks(), lease.state(), lease.fencingToken(),
+							lease.ttl(), lease.expiresInMs(), lease.holder()));
 		}
 		return answer;
 	}

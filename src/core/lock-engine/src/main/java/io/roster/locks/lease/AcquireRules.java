@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Objects;
 
 import io.roster.locks.AcquireResult;
+import io.roster.locks.Holder;
+import io.roster.locks.Lease;
 import io.roster.locks.LockKind;
 import io.roster.locks.Mode;
 import io.roster.locks.lease.LeaseProtocol.Step;
@@ -95,8 +97,10 @@ final class AcquireRules {
 	}
 
 	private static Step answerStillWaiting(PendingRequest.Acquire request, RuleInput input, LeaseNodes nodes) {
-		return new Step.Answer<>(request,
-				new AcquireResult.Waiting(input.toWaitingLease(nodes, input.lease().lastOwnWrite.sentAt())));
+		Lease waiting = input.toWaitingLease(nodes, input.lease().lastOwnWrite.sentAt());
+		QueueViews views = new QueueViews(input.queues(), input.conditions().tokens(), input.conditions().time());
+		Holder holder = views.firstHolder(input.blockedNodes(nodes));
+		return new Step.Answer<>(request, new AcquireResult.Waiting(waiting.behind(holder)));
 	}
 
 	/**

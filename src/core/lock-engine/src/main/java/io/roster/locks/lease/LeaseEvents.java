@@ -134,7 +134,7 @@ public final class LeaseEvents {
 		List<LockEvent> events = new ArrayList<>();
 		for (QueueNode node : nodes.nodes()) {
 			Lease leaseOfLock = new Lease(node.lock(), held.lease(), held.owner(), held.mode(), held.state(), 0,
-					held.fencingToken(), held.ttl(), held.expiresInMs(), held.locks());
+					held.fencingToken(), held.ttl(), held.expiresInMs(), held.locks(), null);
 			events.add(
 					new LockEvent.Granted(leaseOfLock, node.principal(), request.hasWaited, waited, queues.revision()));
 		}

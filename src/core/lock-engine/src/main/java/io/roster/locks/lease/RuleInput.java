@@ -227,7 +227,7 @@ record RuleInput(TrackedLease lease, Queues queues, Conditions conditions, List<
 		LeaseState state = (token != null) ? LeaseState.HELD : LeaseState.WAITING;
 		int position = (token != null) ? 0 : queue(first).position(first.name());
 		return new Lease(first.lock(), String.valueOf(first.lease()), data.owner(), data.mode(), state, position,
-				Objects.toString(token, null), Durations.format(data.ttl()), expiresInMs, first.locks());
+				Objects.toString(token, null), Durations.format(data.ttl()), expiresInMs, first.locks(), null);
 	}
 
 }

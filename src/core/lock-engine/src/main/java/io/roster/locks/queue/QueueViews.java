@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import io.roster.duration.Durations;
 import io.roster.locks.ClaimedTask;
 import io.roster.locks.ClientKind;
+import io.roster.locks.Holder;
 import io.roster.locks.LazyList;
 import io.roster.locks.LeaseState;
 import io.roster.locks.LockCounts;
@@ -176,6 +177,21 @@ public final class QueueViews {
 		ClaimedTask task = queue.task();
 		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(), holderName, heldMs,
 				waitingMs, onlyStandbys, match, task, (task != null) ? queue.application() : null);
+	}
+
+	/**
+	 * Returns the first holder in the queues of the given waiters, or {@code null} if
+	 * there is none.
+	 */
+	public @Nullable Holder firstHolder(Collection<QueueNode> waiters) {
+		for (QueueNode waiter : waiters) {
+			LockQueue queue = this.queues.find(waiter.lock());
+			if (queue != null && queue.holders() > 0) {
+				QueueNode holder = queue.holderNodes().iterator().next();
+				return new Holder(holder.lock(), holder.owner(), ageMillis(holder, true));
+			}
+		}
+		return null;
 	}
 
 	private long ageMillis(QueueNode node, boolean holds) {

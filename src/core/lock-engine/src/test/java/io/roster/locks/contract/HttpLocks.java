@@ -246,7 +246,7 @@ public record HttpLocks(Sender sender) implements Locks {
 			String[] locks = as("locks", String[].class);
 			return new Lease(locks[0], as("lease", String.class), this.json.path("owner").asString(null),
 					Mode.EXCLUSIVE, as("state", LeaseState.class), 0, this.json.path("fencingToken").asString(null),
-					as("ttl", String.class), as("expiresInMs", Long.class), List.of(locks));
+					as("ttl", String.class), as("expiresInMs", Long.class), List.of(locks), null);
 		}
 
 		<T> T as(Class<T> type) {

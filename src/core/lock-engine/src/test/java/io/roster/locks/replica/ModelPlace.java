@@ -177,7 +177,7 @@ final class ModelPlace {
 				holds ? LeaseState.HELD : LeaseState.WAITING, holds ? 0 : this.queue.position(this),
 				holds ? token() : null, Durations.format(data().ttl()),
 				ApiDurations.toNonNegativeMillis(since + data().ttlNanos() - now),
-				(data().locks() != null) ? data().locks() : List.of(this.queue.lock()));
+				(data().locks() != null) ? data().locks() : List.of(this.queue.lock()), null);
 	}
 
 	Lease asFound(long now) {

@@ -2,7 +2,6 @@ package io.roster.locks.client;
 
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -53,8 +52,8 @@ final class Acquisition {
 	 * Creates an acquisition whose maximum wait starts now. Failed requests are retried
 	 * for the maximum wait or the client's patience, whichever is longer. Nothing is sent
 	 * until {@link #start()} is called.
-	 * @param holdersListener gets the holders of the lock, if a request without a wait is
-	 * refused. Must not block
+	 * @param holdersListener gets the holders of the lock, if it is not free in time.
+	 * Must not block
 	 */
 	Acquisition(LockClient client, LeaseCalls requests, Consumer<LockHolders> holdersListener) {
 		this.holdersListener = holdersListener;
@@ -159,7 +158,7 @@ final class Acquisition {
 	private void handleResponse(ServiceResponse response) {
 		switch (response.status()) {
 			case ServiceResponse.OK -> handleGrant(response);
-			case ServiceResponse.WAITING -> handleWaiting();
+			case ServiceResponse.WAITING -> handleWaiting(response);
 			case ServiceResponse.GONE -> throw this.requests.leaseLostException(response);
 			default -> handleRefusal(response);
 		}
@@ -189,9 +188,7 @@ final class Acquisition {
 		if (!isHeldByOther) {
 			throw response.toException();
 		}
-		List<String> owners = response.holders().stream().map((holder) -> holder.field("owner").text()).toList();
-		String application = response.text("application");
-		this.holdersListener.accept(new LockHolders(owners, application.isEmpty() ? null : application));
+		this.holdersListener.accept(response.lockHolders());
 		this.result.complete(Optional.empty());
 	}
 
@@ -204,8 +201,9 @@ final class Acquisition {
 		sendAcquireRequest(this.requests.background());
 	}
 
-	private void handleWaiting() {
+	private void handleWaiting(ServiceResponse response) {
 		if (this.requests.now() - this.waitUntil >= 0) {
+			this.holdersListener.accept(response.lockHolders());
 			var _ = this.requests.awaitReleaseAsync(this.requests.releaseInBackground())
 				.whenComplete((done, failure) -> this.result.complete(Optional.empty()));
 		}

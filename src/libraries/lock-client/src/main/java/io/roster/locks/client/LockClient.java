@@ -205,8 +205,9 @@ public final class LockClient implements AutoCloseable {
 	 * the queue
 	 */
 	public HeldLock acquire(String lock, AcquireOptions options) throws InterruptedException {
-		return tryAcquire(lock, options).orElseThrow(
-				() -> new LockTimeoutException("lock %s was not free within %s".formatted(lock, options.maxWait())));
+		LastHolder holder = new LastHolder();
+		return tryAcquire(lock, options, holder::remember).orElseThrow(() -> new LockTimeoutException(
+				holder.addTo("lock %s was not free within %s".formatted(lock, options.maxWait()))));
 	}
 
 	/**
@@ -271,7 +272,7 @@ public final class LockClient implements AutoCloseable {
 		return awaitAcquisition(startAcquisition(singleLockCalls(lock, options)));
 	}
 
-	/** Acquires a lock, and passes the holders that a refusal lists to the listener. */
+	/** Acquires a lock, and passes the holders of a busy lock to the listener. */
 	Optional<HeldLock> tryAcquire(String lock, AcquireOptions options, Consumer<LockHolders> holdersListener)
 			throws InterruptedException {
 		return awaitAcquisition(startAcquisition(singleLockCalls(lock, options), holdersListener));
@@ -318,8 +319,8 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/**
-	 * Acquires one lock or several without blocking, and passes the holders that a
-	 * refusal lists to the listener.
+	 * Acquires one lock or several without blocking, and passes the holders of a busy
+	 * lock to the listener.
 	 */
 	CompletableFuture<Optional<HeldLock>> tryAcquireAsync(List<String> locks, AcquireOptions options,
 			Consumer<LockHolders> holdersListener) {
@@ -399,8 +400,11 @@ public final class LockClient implements AutoCloseable {
 	 * @throws LockException otherwise as {@link #acquire(String, AcquireOptions)}
 	 */
 	public HeldLock acquireAll(List<String> locks, AcquireOptions options) throws InterruptedException {
-		return tryAcquireAll(locks, options).orElseThrow(
-				() -> new LockTimeoutException("locks %s were not free within %s".formatted(locks, options.maxWait())));
+		LastHolder holder = new LastHolder();
+		LeaseCalls requests = new LeaseCalls(this, locks, true, options);
+		return awaitAcquisition(startAcquisition(requests, holder::remember))
+			.orElseThrow(() -> new LockTimeoutException(
+					holder.addTo("locks %s were not free within %s".formatted(locks, options.maxWait()))));
 	}
 
 	/**

@@ -2,7 +2,7 @@ package io.roster.locks.client;
 
 /**
  * Thrown if the lock was not free within the requested wait. The request has left the
- * queue.
+ * queue. The message names the first holder, and how long it has held the lock.
  */
 public final class LockTimeoutException extends LockException {
 

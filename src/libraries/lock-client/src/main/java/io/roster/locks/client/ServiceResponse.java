@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 
+import io.roster.locks.Holder;
 import io.roster.locks.LeaseState;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A response from a replica of the lock service.
@@ -187,9 +189,29 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 		return new LockRefusedException(this.status, message);
 	}
 
+	/**
+	 * Returns the holders that the refusal of a busy lock, or the end of a wait, names.
+	 */
+	LockHolders lockHolders() {
+		List<Json> listed = holders();
+		List<String> owners = listed.stream().map((holder) -> holder.field("owner").text()).toList();
+		String application = text("application");
+		Json first = listed.isEmpty() ? this.body.field("holder") : listed.getFirst();
+		return new LockHolders(owners, application.isEmpty() ? null : application, toHolder(first));
+	}
+
 	/** Returns the holders that the refusal of a busy lock lists. */
 	List<Json> holders() {
 		return this.body.field("holders").elements();
+	}
+
+	private static @Nullable Holder toHolder(Json holder) {
+		if (!holder.has("lock")) {
+			return null;
+		}
+		String owner = holder.field("owner").text();
+		return new Holder(holder.field("lock").text(), owner.isEmpty() ? null : owner,
+				holder.field("sinceMs").number());
 	}
 
 	/** Returns whether the metadata of the request exceeds the service's limit. */

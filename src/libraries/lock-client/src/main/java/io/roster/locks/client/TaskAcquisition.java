@@ -69,7 +69,7 @@ public final class TaskAcquisition {
 	 * @param firstWait the wait of the first request: the maximum wait, or zero to learn
 	 * who holds the locks before waiting for them
 	 * @param isWorthWaiting returns whether to wait for the holders of a lease's locks.
-	 * Called for each refusal of a request without a wait. Must not block
+	 * Called for each request that finds them busy. Must not block
 	 * @return a future that completes with the leases, or with empty if a lock is busy.
 	 * Cancelling or failing it leaves the queue
 	 */
@@ -105,7 +105,7 @@ public final class TaskAcquisition {
 				onBusy(lease);
 			}
 			else if (lease.equals(this.written)) {
-				// The end of a wait does not say who holds the locks now.
+				// The end of a wait does not name the application of the holder.
 				this.givesUp = true;
 				request(lease, Duration.ZERO, null);
 			}

@@ -204,8 +204,21 @@ class LockClientTests {
 			pass(Duration.ofSeconds(11));
 			WAITING.answer(exchange);
 		}, RELEASED);
-		assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(() -> frozenClient().acquire("a"));
+		assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(() -> frozenClient().acquire("a"))
+			.withMessage("lock a was not free within PT10S");
 		assertThat(replica.calls()).hasSize(2).last().asString().startsWith("DELETE ");
+	}
+
+	@Test
+	void timeoutNamesTheHolderInOneLineWithoutAFurtherRequest() {
+		ScriptedReplica replica = replica((exchange) -> {
+			pass(Duration.ofSeconds(11));
+			answers(202, """
+					{"state":"WAITING","holder":{"lock":"a","owner":"web\\n1","sinceMs":3723400}}""").answer(exchange);
+		}, RELEASED);
+		assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(() -> frozenClient().acquire("a"))
+			.withMessage("lock a was not free within PT10S: web?1 has held a for at least PT1H2M3S");
+		assertThat(replica.calls()).hasSize(2);
 	}
 
 	@Test

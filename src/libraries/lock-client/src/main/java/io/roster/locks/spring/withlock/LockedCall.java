@@ -24,6 +24,7 @@ import io.micrometer.observation.ObservationRegistry;
 import io.roster.locks.Mode;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LastHolder;
 import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
@@ -68,6 +69,8 @@ public final class LockedCall {
 
 	/** Whether this call is the first attempt to run a task. */
 	private final boolean isFirstTaskAttempt;
+
+	private final LastHolder lastHolder;
 
 	private final RunningCalls runningCalls;
 
@@ -115,6 +118,7 @@ public final class LockedCall {
 		this.taskLocks = taskLocks;
 		this.occurrence = occurrence;
 		this.isFirstTaskAttempt = isFirstTaskAttempt;
+		this.lastHolder = (taskLocks != null) ? taskLocks.lastHolder() : new LastHolder();
 		this.runningCalls = runningCalls;
 		this.observations = observations;
 		String caller = (taskLocks != null) ? taskLocks.task() : method.method().getName();
@@ -250,8 +254,8 @@ public final class LockedCall {
 				&& this.occurrence.waitForLocks(options, this.taskLocks.isBehindOtherApplication())) {
 			return;
 		}
-		String message = "lock %s of %s was not free within %s".formatted(String.join(", ", this.names), this.method,
-				options.maxWait());
+		String message = this.lastHolder.addTo("lock %s of %s was not free within %s"
+			.formatted(String.join(", ", this.names), this.method, options.maxWait()));
 		reportSkip(Reason.BUSY, message);
 		if (!this.method.skipsIfBusy(this.isFirstTaskAttempt)) {
 			throw new LockTimeoutException(message);
@@ -351,10 +355,8 @@ public final class LockedCall {
 			return awaitGrant(requestForTask(this.taskLocks, missingNames, options), Function.identity(), missingNames,
 					options);
 		}
-		if (missingNames.size() == 1) {
-			return awaitGrant(client.tryAcquireAsync(missingNames.get(0), options), List::of, missingNames, options);
-		}
-		return awaitGrant(client.tryAcquireAllAsync(missingNames, options), List::of, missingNames, options);
+		return awaitGrant(this.lastHolder.tryAcquireAsync(client, missingNames, options), List::of, missingNames,
+				options);
 	}
 
 	private CompletableFuture<Optional<List<HeldLock>>> requestForTask(TaskLocks task, List<String> missingNames,

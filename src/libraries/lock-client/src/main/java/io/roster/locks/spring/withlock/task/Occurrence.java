@@ -277,8 +277,9 @@ public final class Occurrence {
 	}
 
 	private void reportBusy() {
-		reportSkipped(Reason.BUSY, "lock %s was held by the same task, or until the next occurrence was due"
-			.formatted(String.join(", ", target().locks().names())));
+		String detail = "lock %s was held by the same task, or until the next occurrence was due"
+			.formatted(String.join(", ", target().locks().names()));
+		reportSkipped(Reason.BUSY, target().locks().lastHolder().addTo(detail));
 	}
 
 	private void handOver(List<HeldLock> leases) {

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LastHolder;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockHolders;
 import io.roster.locks.client.TaskAcquisition;
@@ -31,6 +32,8 @@ public final class TaskLocks {
 	private final List<String> writtenNames;
 
 	private final List<String> ownNames;
+
+	private final LastHolder lastHolder = new LastHolder();
 
 	private volatile boolean isBehindOtherApplication;
 
@@ -56,6 +59,11 @@ public final class TaskLocks {
 
 	List<String> ownNames() {
 		return this.ownNames;
+	}
+
+	/** Returns the holder that has last kept this call from a lock. */
+	public LastHolder lastHolder() {
+		return this.lastHolder;
 	}
 
 	/** Returns whether {@code keepAtLeast} applies to a lease. */
@@ -100,6 +108,7 @@ public final class TaskLocks {
 		Duration firstWait = waitsForOwnRun ? options.maxWait() : Duration.ZERO;
 		return TaskAcquisition.start(this.client, new Lease(own, options), new Lease(written, writtenOptions),
 				firstWait, (lease, holders) -> {
+					this.lastHolder.remember(holders);
 					boolean isOwnApplication = lease.locks().equals(own) || holders.isSameApplication(options);
 					this.isBehindOtherApplication = isSameTask(holders) && !isOwnApplication;
 					return waitsForOwnRun || !(isSameTask(holders) && isOwnApplication);
