@@ -3,7 +3,9 @@ package io.roster.databasetests;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Flow;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 import io.micrometer.observation.ObservationRegistry;
@@ -185,6 +187,25 @@ class Shop {
 		@WithLock(value = NAME, mode = Mode.SHARED)
 		long shared(String id, Function<HeldLock, Long> work) {
 			return work.apply(CurrentLock.get());
+		}
+
+		@WithLock(value = { NAME, "other-#{#id}" }, maxHold = "500ms")
+		@Transactional
+		long brief(String id, Function<HeldLock, Long> work) {
+			return work.apply(CurrentLock.get());
+		}
+
+		@WithLock(value = NAME, maxHold = "500ms")
+		long briefAlone(String id, Function<HeldLock, Long> work) {
+			return work.apply(CurrentLock.get());
+		}
+
+		@WithLock(value = "hanging-task", maxHold = "500ms")
+		@Scheduled(cron = "0 0 3 29 2 *")
+		void briefTask() throws InterruptedException {
+			CountDownLatch lost = new CountDownLatch(1);
+			CurrentLock.get().onLost((_) -> lost.countDown());
+			lost.await(30, TimeUnit.SECONDS);
 		}
 
 		@WithLock(value = NAME, maxWait = "${shop.wait:100ms}")

@@ -169,6 +169,36 @@ class WithLockTests {
 		assertThat(Kind.values()).allMatch((kind) -> Shop.total(one, this.id + kind) == 100);
 	}
 
+	@Test
+	void locksPassOnAfterMaxHoldAndTheTransactionDoesNotCommit() {
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> methods(one).brief(this.id, (_) -> {
+			add(one);
+			return hangUntilAnotherHolds("counter-" + this.id, "other-" + this.id);
+		}));
+		assertThat(total()).isZero();
+	}
+
+	@Test
+	void maxHoldOfANestedCallEndsTheCallersLock() {
+		assertThatExceptionOfType(LeaseLostException.class)
+			.isThrownBy(() -> methods(one).plain(this.id,
+					(_) -> methods(one).briefAlone(this.id, (_) -> hangUntilAnotherHolds("counter-" + this.id))))
+			.withMessageContaining("maxHold");
+	}
+
+	@Test
+	void maxHoldAppliesToATask() {
+		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(methods(one)::briefTask)
+			.withMessageContaining("maxHold");
+	}
+
+	private static long hangUntilAnotherHolds(String... names) {
+		CompletableFuture<Optional<HeldLock>> next = locks(two).tryAcquireAllAsync(List.of(names),
+				locks(two).defaults());
+		next.join().orElseThrow().close();
+		return 0;
+	}
+
 	/** Callers that wait inside of their transactions leave the holder no connection. */
 	@Test
 	void moreCallersThanConnectionsEndWithAnError() {

@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
  * @param metadata further details that the lock service shows in the queue
  * @param onDeadlock what happens if waiting would create a cycle of owners that wait for
  * each other
+ * @param maxHold the longest hold, counted from the grant. After it, the lock is lost and
+ * released. {@link #FOREVER} by default
  */
 public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean renewed, @Nullable String owner,
-		Map<String, String> metadata, OnDeadlock onDeadlock) {
+		Map<String, String> metadata, OnDeadlock onDeadlock, Duration maxHold) {
 
 	/**
-	 * The longest possible wait, 10,000 days, which is effectively unlimited.
+	 * The longest possible wait or hold, 10,000 days, which is effectively unlimited.
 	 */
 	public static final Duration FOREVER = Duration.ofDays(10_000);
 
@@ -40,10 +42,10 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 			Mode.EXCLUSIVE, true, null, Map.of(), OnDeadlock.WAIT);
 
 	/**
-	 * Checks and copies the arguments. A wait longer than {@link #FOREVER} becomes
-	 * {@code FOREVER}.
-	 * @throws IllegalArgumentException if the TTL is not positive, or the wait is
-	 * negative
+	 * Checks and copies the arguments. A wait or hold longer than {@link #FOREVER}
+	 * becomes {@code FOREVER}.
+	 * @throws IllegalArgumentException if the TTL or the longest hold is not positive, or
+	 * the wait is negative
 	 */
 	public AcquireOptions {
 		if (ttl.isNegative() || ttl.isZero()) {
@@ -55,12 +57,33 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 		if (maxWait.compareTo(FOREVER) > 0) {
 			maxWait = FOREVER;
 		}
+		if (!maxHold.isPositive()) {
+			throw new IllegalArgumentException("maxHold must be positive, not " + maxHold);
+		}
+		if (maxHold.compareTo(FOREVER) > 0) {
+			maxHold = FOREVER;
+		}
 		metadata = Map.copyOf(metadata);
 	}
 
 	/**
+	 * Creates options without a limit for the hold.
+	 * @param ttl how long the lease lasts without a renewal
+	 * @param maxWait the maximum time in the queue
+	 * @param mode exclusive or shared
+	 * @param renewed whether the client renews the lease in the background
+	 * @param owner the name of the holder, or {@code null} for the owner of the client
+	 * @param metadata details that the lock service shows in the queue
+	 * @param onDeadlock whether to wait despite a deadlock
+	 */
+	public AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean renewed, @Nullable String owner,
+			Map<String, String> metadata, OnDeadlock onDeadlock) {
+		this(ttl, maxWait, mode, renewed, owner, metadata, onDeadlock, FOREVER);
+	}
+
+	/**
 	 * Returns the default options: an exclusive lock, a TTL of 30 s with renewal in the
-	 * background, a wait of 10 s, and no metadata.
+	 * background, a wait of 10 s, no limit for the hold, and no metadata.
 	 * @return the options
 	 */
 	public static AcquireOptions defaults() {
@@ -74,7 +97,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	 */
 	public AcquireOptions withTtl(Duration newTtl) {
 		return new AcquireOptions(newTtl, this.maxWait, this.mode, this.renewed, this.owner, this.metadata,
-				this.onDeadlock);
+				this.onDeadlock, this.maxHold);
 	}
 
 	/**
@@ -85,7 +108,20 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	 */
 	public AcquireOptions withMaxWait(Duration newMaxWait) {
 		return new AcquireOptions(this.ttl, newMaxWait, this.mode, this.renewed, this.owner, this.metadata,
-				this.onDeadlock);
+				this.onDeadlock, this.maxHold);
+	}
+
+	/**
+	 * Returns a copy of these options with the given longest hold. When it has passed,
+	 * the lock is {@linkplain LostLock.Reason#HELD_TOO_LONG lost}, and the client
+	 * releases it, but not before the time of {@link HeldLock#keepAtLeast}. The holder is
+	 * not interrupted, so check its fencing token.
+	 * @param newMaxHold the longest hold, counted from the grant. No renewal extends it
+	 * @return the new options
+	 */
+	public AcquireOptions withMaxHold(Duration newMaxHold) {
+		return new AcquireOptions(this.ttl, this.maxWait, this.mode, this.renewed, this.owner, this.metadata,
+				this.onDeadlock, newMaxHold);
 	}
 
 	/**
@@ -95,7 +131,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	 */
 	public AcquireOptions withMode(Mode newMode) {
 		return new AcquireOptions(this.ttl, this.maxWait, newMode, this.renewed, this.owner, this.metadata,
-				this.onDeadlock);
+				this.onDeadlock, this.maxHold);
 	}
 
 	/**
@@ -105,7 +141,8 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	 * @return the new options
 	 */
 	public AcquireOptions withoutRenewal() {
-		return new AcquireOptions(this.ttl, this.maxWait, this.mode, false, this.owner, this.metadata, this.onDeadlock);
+		return new AcquireOptions(this.ttl, this.maxWait, this.mode, false, this.owner, this.metadata, this.onDeadlock,
+				this.maxHold);
 	}
 
 	/**
@@ -116,7 +153,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	 */
 	public AcquireOptions withOwner(String newOwner) {
 		return new AcquireOptions(this.ttl, this.maxWait, this.mode, this.renewed, newOwner, this.metadata,
-				this.onDeadlock);
+				this.onDeadlock, this.maxHold);
 	}
 
 	/**
@@ -126,7 +163,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	 */
 	public AcquireOptions withMetadata(Map<String, String> newMetadata) {
 		return new AcquireOptions(this.ttl, this.maxWait, this.mode, this.renewed, this.owner, newMetadata,
-				this.onDeadlock);
+				this.onDeadlock, this.maxHold);
 	}
 
 	/**
@@ -141,7 +178,7 @@ public record AcquireOptions(Duration ttl, Duration maxWait, Mode mode, boolean 
 	 */
 	public AcquireOptions withOnDeadlock(OnDeadlock newOnDeadlock) {
 		return new AcquireOptions(this.ttl, this.maxWait, this.mode, this.renewed, this.owner, this.metadata,
-				newOnDeadlock);
+				newOnDeadlock, this.maxHold);
 	}
 
 }

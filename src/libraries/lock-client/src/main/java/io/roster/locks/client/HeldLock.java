@@ -19,7 +19,8 @@ import org.slf4j.LoggerFactory;
  * <p>
  * The client renews the lock in the background, unless it was acquired
  * {@linkplain AcquireOptions#withoutRenewal() without renewal}. So a lock that nobody
- * closes stays held for as long as the process lives.
+ * closes stays held for as long as the process lives, or until its
+ * {@linkplain AcquireOptions#maxHold() longest hold} has passed.
  * <p>
  * The lock counts as held until 99% of the TTL has passed since the last answered call
  * was sent. This is the deadline of the lock. The client checks it by the monotonic clock
@@ -42,6 +43,9 @@ public final class HeldLock implements AutoCloseable {
 	private final LeaseCalls requests;
 
 	private final long fencingToken;
+
+	/** The ticker value at which the longest hold ends. The deadline never exceeds it. */
+	private final long holdUntil;
 
 	// Everything below is guarded by this.
 
@@ -83,9 +87,14 @@ public final class HeldLock implements AutoCloseable {
 	HeldLock(LeaseCalls requests, long fencingToken, long deadline, LossListeners listeners) {
 		this.requests = requests;
 		this.fencingToken = fencingToken;
-		this.deadline = deadline;
 		this.keptUntil = requests.now();
+		this.holdUntil = this.keptUntil + requests.options().maxHold().toNanos();
+		this.deadline = limitToHold(deadline);
 		this.listeners = listeners;
+	}
+
+	private long limitToHold(long time) {
+		return (time - this.holdUntil > 0) ? this.holdUntil : time;
 	}
 
 	/**
@@ -148,8 +157,9 @@ public final class HeldLock implements AutoCloseable {
 	}
 
 	/**
-	 * Returns the time until the deadline, which each renewal extends. A result of zero
-	 * has the same effects as {@code false} from {@link #isHeld()}.
+	 * Returns the time until the deadline, which each renewal extends, up to the end of
+	 * the longest hold. A result of zero has the same effects as {@code false} from
+	 * {@link #isHeld()}.
 	 * @return the remaining time, or zero if the lock is not held
 	 */
 	public synchronized Duration remaining() {
@@ -167,10 +177,24 @@ public final class HeldLock implements AutoCloseable {
 			return Duration.ZERO;
 		}
 		Duration remaining = this.requests.timeUntil(this.deadline);
-		if (remaining.isZero()) {
+		if (remaining.isZero() && this.deadline == this.holdUntil) {
+			endHold(this.requests.options().maxHold());
+		}
+		else if (remaining.isZero()) {
 			markLost(Reason.EXPIRED, this.expiryDetail);
 		}
 		return remaining;
+	}
+
+	/**
+	 * Marks the lock as lost, and releases it, because a holder that hangs does not close
+	 * it. Does not block.
+	 */
+	synchronized void endHold(Duration maxHold) {
+		if (!this.closed && this.loss == null) {
+			this.release = sendRelease(this.requests.background());
+			markLost(Reason.HELD_TOO_LONG, "it was held for longer than its maxHold of " + maxHold);
+		}
 	}
 
 	/**
@@ -387,7 +411,7 @@ public final class HeldLock implements AutoCloseable {
 			return false;
 		}
 		this.expiryDetail = UNANSWERED;
-		long candidate = this.requests.deadline(response);
+		long candidate = limitToHold(this.requests.deadline(response));
 		// Responses may arrive out of order.
 		if (candidate - this.deadline > 0) {
 			this.deadline = candidate;
@@ -496,19 +520,21 @@ public final class HeldLock implements AutoCloseable {
 	private synchronized CompletableFuture<?> prepareRelease(Executor starter) {
 		this.closed = true;
 		if (this.release == null) {
-			boolean isKept = this.keptUntil - this.requests.now() > 0;
 			// Track the release before the callbacks unregister this lock, so that a
 			// client that is closed concurrently waits for the release. A renewal that
 			// runs in between finds this lock closed.
-			if (isKept) {
-				this.release = this.requests.endAt(this.fencingToken, this.keptUntil, starter);
-			}
-			else {
-				this.release = this.requests.release(starter);
-			}
+			this.release = sendRelease(starter);
 			runEndCallbacks();
 		}
 		return this.release;
+	}
+
+	private CompletableFuture<?> sendRelease(Executor starter) {
+		boolean isKept = this.keptUntil - this.requests.now() > 0;
+		if (isKept) {
+			return this.requests.endAt(this.fencingToken, this.keptUntil, starter);
+		}
+		return this.requests.release(starter);
 	}
 
 	/**

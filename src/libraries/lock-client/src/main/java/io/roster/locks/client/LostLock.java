@@ -42,7 +42,13 @@ public record LostLock(String lock, UUID lease, long fencingToken, Reason reason
 		 * The client was closed while the lock was held. This releases the lock, unless
 		 * it is a lock {@linkplain AcquireOptions#withoutRenewal() without renewal}.
 		 */
-		CLIENT_CLOSED
+		CLIENT_CLOSED,
+
+		/**
+		 * The {@linkplain AcquireOptions#maxHold() longest hold} has passed. The client
+		 * releases the lock.
+		 */
+		HELD_TOO_LONG
 
 	}
 

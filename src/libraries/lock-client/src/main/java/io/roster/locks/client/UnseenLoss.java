@@ -58,6 +58,7 @@ public final class UnseenLoss {
 			case GONE -> "its lease has expired or was removed";
 			case REVOKED -> "an operator has revoked its lease";
 			case CLIENT_CLOSED -> "the client was closed";
+			case HELD_TOO_LONG -> "it was held for longer than maxHold";
 		};
 	}
 

@@ -115,6 +115,16 @@ public @interface WithLock {
 	String keepAtLeast() default "";
 
 	/**
+	 * The longest time to hold the lock after it is granted, such as {@code 30m}. There
+	 * is no limit by default. After it, the lock is lost, and passes on as soon as
+	 * {@link #keepAtLeast()} permits. The method is not interrupted, but its transaction
+	 * does not commit. If the caller already holds the lock, the time counts from the
+	 * start of this call to its end, and the caller loses the lock, too.
+	 * @return a duration or a property placeholder
+	 */
+	String maxHold() default "";
+
+	/**
 	 * Whether the result is meant to do its work without the lock, as an endless stream
 	 * of events does. The lock does not last for a result such as a {@code Callable}, a
 	 * {@code DeferredResult} or a {@code ResponseEntity<Flux>}, so such a return type

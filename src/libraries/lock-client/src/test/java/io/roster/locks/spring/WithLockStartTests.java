@@ -44,7 +44,7 @@ class WithLockStartTests {
 				Arguments.of(OtherProperty.class, "Order has no property 'nr'"),
 				Arguments.of(MissingProperty.class, "missing.property"),
 				Arguments.of(WaitWithoutUnit.class, "maxWait needs a unit"),
-				Arguments.of(SkippedNumber.class, "no long to return"),
+				Arguments.of(ZeroHold.class, "maxHold is zero"), Arguments.of(SkippedNumber.class, "no long to return"),
 				Arguments.of(SharedFence.class, "cannot be fenced"),
 				Arguments.of(AtTheStart.class, "without the proxy"), Arguments.of(LazyStream.class, "Return a List"),
 				Arguments.of(WithInitMethod.class, "without the proxy"), Arguments.of(CacheStyle.class, "order-#{#id}"),
@@ -167,6 +167,14 @@ class WithLockStartTests {
 	static class MissingProperty {
 
 		@WithLock("${missing.property}")
+		void work() {
+		}
+
+	}
+
+	static class ZeroHold {
+
+		@WithLock(value = "order", maxHold = "0s")
 		void work() {
 		}
 

@@ -29,6 +29,7 @@ import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.client.LockUnavailableException;
+import io.roster.locks.client.NestedHold;
 import io.roster.locks.client.UnseenLoss;
 import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.method.LockedMethod;
@@ -215,7 +216,21 @@ public final class LockedCall {
 			}
 			// A lock may have been lost while earlier calls had their turn.
 			queuesToJoin.forEach((queue) -> queue.countedLock.requireHeld(this.method + " does not run"));
+			limitReusedLocks(missingNames);
 			return true;
+		});
+	}
+
+	/** The options of a reused lock are those of the call that has acquired it. */
+	private void limitReusedLocks(List<String> acquiredNames) {
+		Duration maxHold = this.method.maxHold();
+		if (maxHold == null) {
+			return;
+		}
+		this.locks.forEach((name, queue) -> {
+			if (!acquiredNames.contains(name)) {
+				NestedHold.limit(queue.countedLock.lock, maxHold, this.ended);
+			}
 		});
 	}
 

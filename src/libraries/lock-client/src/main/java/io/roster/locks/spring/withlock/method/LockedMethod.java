@@ -58,6 +58,8 @@ public final class LockedMethod {
 
 	private final Duration keepAtLeast;
 
+	private final @Nullable Duration maxHold;
+
 	private final ReturnedWork returnedWork;
 
 	private final boolean isRetryable;
@@ -80,6 +82,7 @@ public final class LockedMethod {
 		Duration defaultMaxWait = this.isScheduled ? Duration.ZERO : null;
 		this.maxWait = parseDuration("maxWait", environment).orElse(defaultMaxWait);
 		this.keepAtLeast = parseDuration("keepAtLeast", environment).orElse(Duration.ZERO);
+		this.maxHold = parseDuration("maxHold", environment).orElse(null);
 		this.returnedWork = new ReturnedWork(method, this.annotation.getBoolean("returnsUnlockedWork"));
 		this.isRetryable = hasRetryable(method) || hasRetryable(method.getDeclaringClass());
 		validate(annotationType);
@@ -116,6 +119,7 @@ public final class LockedMethod {
 				"it has several @WithLock annotations. Name all locks in one annotation");
 		require(!this.templates.isEmpty() && this.templates.size() <= AcquireRequest.MAX_LOCKS,
 				"it needs 1 to " + AcquireRequest.MAX_LOCKS + " names");
+		require(this.maxHold == null || this.maxHold.isPositive(), "maxHold is zero. For no limit, leave it out");
 		if (shared) {
 			require(this.templates.size() == 1, "several locks at once are always exclusive");
 		}
@@ -180,7 +184,13 @@ public final class LockedMethod {
 			ttl = this.keepAtLeast;
 		}
 		Duration wait = Objects.requireNonNullElse(this.maxWait, defaults.maxWait());
-		return new AcquireOptions(ttl, wait, mode(), true, owner, defaults.metadata(), defaults.onDeadlock());
+		Duration hold = Objects.requireNonNullElse(this.maxHold, defaults.maxHold());
+		return new AcquireOptions(ttl, wait, mode(), true, owner, defaults.metadata(), defaults.onDeadlock(), hold);
+	}
+
+	/** Returns the annotation's longest hold, if it has one. */
+	public @Nullable Duration maxHold() {
+		return this.maxHold;
 	}
 
 	public Duration keepAtLeast() {
