@@ -1,5 +1,7 @@
 package io.roster.lockservice;
 
+import java.time.Clock;
+
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
@@ -10,6 +12,7 @@ import io.roster.http.stream.StreamProperties;
 import io.roster.locks.api.LockProblem;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.problem.LockProblemType;
+import io.roster.lockservice.tasks.ScheduledTasks;
 import org.apache.curator.framework.CuratorFramework;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -60,6 +63,12 @@ class LockServiceConfiguration {
 	@Bean
 	ZooKeeperLocks zooKeeperLocks(Coordination coordination, LockServiceProperties properties) {
 		return ZooKeeperLocks.create(coordination, properties.toOptions());
+	}
+
+	@Bean
+	ScheduledTasks rosterScheduledTasks(Coordination coordination, ZooKeeperLocks locks,
+			LockServiceProperties properties) {
+		return new ScheduledTasks(coordination, locks, properties.maxTasks(), Clock.systemUTC());
 	}
 
 	/**

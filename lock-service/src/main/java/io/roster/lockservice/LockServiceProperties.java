@@ -27,6 +27,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxLocks the maximum number of locks. One principal may use three quarters of
  * them. Fewer are possible if their names have more than 900 KB together. Requests for
  * further locks are rejected with status 429
+ * @param maxTasks the maximum number of scheduled tasks whose runs are stored, from 1 to
+ * 4000. Further tasks run, but are not recorded
  * @param maxNameChars the maximum length of the name of a lock, in characters. At most
  * 200
  * @param maxOwnerChars the maximum length of an owner or a reason, in characters
@@ -44,19 +46,26 @@ public record LockServiceProperties(@DefaultValue("/locks") String root, @Defaul
 		@DefaultValue("30s") Duration defaultTtl, @DefaultValue("5m") Duration maxWait,
 		@DefaultValue("10s") Duration answerWithin, @DefaultValue("10000") int maxWaiters,
 		@DefaultValue("1000") int maxWaitsPerPrincipal, @DefaultValue("20000") int maxLocks,
-		@DefaultValue("200") int maxNameChars, @DefaultValue("2048") int maxOwnerChars,
-		@DefaultValue("2048") int maxMetadataChars, @DefaultValue("true") boolean handToHand,
-		@DefaultValue("true") boolean writesTogether) {
+		@DefaultValue("1000") int maxTasks, @DefaultValue("200") int maxNameChars,
+		@DefaultValue("2048") int maxOwnerChars, @DefaultValue("2048") int maxMetadataChars,
+		@DefaultValue("true") boolean handToHand, @DefaultValue("true") boolean writesTogether) {
+
+	/** So many ids of 200 characters fit into one response of ZooKeeper. */
+	private static final int MOST_TASKS = 4000;
 
 	/**
-	 * Checks that the default TTL is within the allowed range, and that the limit of
-	 * waiting calls is not negative.
+	 * Checks that the default TTL and the limit of tasks are within their ranges, and
+	 * that the limit of waiting calls is not negative.
 	 */
 	public LockServiceProperties {
 		if (maxWaitsPerPrincipal < 0) {
 			throw new IllegalArgumentException(
 					"roster.locks.max-waits-per-principal=%d must be 0, for no limit, or more"
 						.formatted(maxWaitsPerPrincipal));
+		}
+		if (maxTasks < 1 || maxTasks > MOST_TASKS) {
+			throw new IllegalArgumentException(
+					"roster.locks.max-tasks=%d must be from 1 to %d".formatted(maxTasks, MOST_TASKS));
 		}
 		if (defaultTtl.compareTo(minTtl) < 0 || defaultTtl.compareTo(maxTtl) > 0) {
 			throw new IllegalArgumentException(

@@ -24,9 +24,9 @@ class LockAccessConfiguration {
 	private static final String MULTI_LOCKS = LeaseRoute.MULTI_LOCKS;
 
 	/**
-	 * Lets clients acquire, renew and release leases and open WebSocket connections, and
-	 * restricts forced releases and the audit trail to operators. Also marks the renewal
-	 * endpoints as such, and opens the Swagger UI to everyone.
+	 * Lets clients acquire, renew and release leases, report runs and open WebSocket
+	 * connections, and restricts forced releases and the audit trail to operators. Also
+	 * marks the renewal endpoints as such, and opens the Swagger UI to everyone.
 	 */
 	@Bean
 	AccessRules lockAccessRules() {
@@ -38,6 +38,7 @@ class LockAccessConfiguration {
 			.require(Role.CLIENT, HttpMethod.POST, LEASES)
 			.require(Role.CLIENT, HttpMethod.POST, LEASE + "/renew")
 			.require(Role.CLIENT, HttpMethod.POST, MULTI_LOCKS)
+			.require(Role.CLIENT, HttpMethod.POST, "/api/v1/task-runs")
 			// Every call that is possible on a WebSocket connection requires this role.
 			.require(Role.CLIENT, HttpMethod.GET, ConnectionController.PATH)
 			.require(Role.CLIENT, HttpMethod.DELETE, MULTI_LOCKS + "/{lease}")

@@ -45,10 +45,12 @@ public sealed interface LockEvent {
 	 * @param reason the reason given by the operator; absent for other causes
 	 * @param by the principal of the operator, if known
 	 * @param revision the ZooKeeper transaction id (zxid) at the time of the event
+	 * @param interruptedRun the run of a task whose lease has expired or was removed by
+	 * force; otherwise absent
 	 */
 	record Ended(String lock, String node, @Nullable String lease, @Nullable String owner, @Nullable String principal,
-			Cause cause, @Nullable Duration held, @Nullable String reason, @Nullable String by,
-			long revision) implements LockEvent {
+			Cause cause, @Nullable Duration held, @Nullable String reason, @Nullable String by, long revision,
+			@Nullable RunLease interruptedRun) implements LockEvent {
 	}
 
 	/**

@@ -88,6 +88,9 @@ public enum LockProblem {
 	NOT_WAITING(412, "The waiter has got the lock",
 			"Nothing was changed. Revoke the lease, or release it by force, if the holder must lose the lock."),
 
+	/** The task that an operator wants to forget has a newer run. */
+	TASK_HAS_RUN(412, "The task has run again", "Nothing was changed. Look at the task again before you forget it."),
+
 	/**
 	 * The lock has reached the maximum number of waiters.
 	 */
@@ -119,6 +122,10 @@ public enum LockProblem {
 	 */
 	TOO_MANY_WAITS(429, "Too many of your calls wait",
 			"Wait with fewer calls at once, or raise roster.locks.max-waits-per-principal; nothing was changed."),
+
+	/** The maximum number of tasks with recorded runs has been reached. */
+	TOO_MANY_TASKS(429, "There are too many tasks",
+			"Forget tasks that no longer run, or raise roster.locks.max-tasks. The runs of known tasks were stored."),
 
 	/** ZooKeeper refuses a write because of a quota. */
 	QUOTA_EXCEEDED(429, "The ZooKeeper quota is full",

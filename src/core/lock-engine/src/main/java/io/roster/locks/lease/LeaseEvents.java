@@ -185,8 +185,9 @@ public final class LeaseEvents {
 		Duration heldFor = (heldSince != null) ? Duration.ofNanos(now - heldSince) : null;
 		String reason = (operatorRequest != null) ? operatorRequest.reason : null;
 		String operator = (operatorRequest != null) ? operatorRequest.operator : null;
+		boolean interruptsHolder = cause != LockEvent.Cause.RELEASED && heldSince != null;
 		return new LockEvent.Ended(node.lock(), node.name().text(), leaseId, node.owner(), node.principal(), cause,
-				heldFor, reason, operator, revision);
+				heldFor, reason, operator, revision, interruptsHolder ? node.runLease(now) : null);
 	}
 
 }

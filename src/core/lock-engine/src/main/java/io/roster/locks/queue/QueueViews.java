@@ -27,6 +27,7 @@ import io.roster.locks.LockNames;
 import io.roster.locks.LockSummary;
 import io.roster.locks.LockView;
 import io.roster.locks.Place;
+import io.roster.locks.RunLease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,6 +101,45 @@ public final class QueueViews {
 			return new LockList(revision(), found);
 		}
 		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(limit).toList(), countInUse(found));
+	}
+
+	/**
+	 * Returns the summaries of the locks that store the claims of scheduled tasks.
+	 */
+	public List<LockSummary> claimedTasks() {
+		return this.queues.locks()
+			.values()
+			.stream()
+			.filter((queue) -> queue.task() != null)
+			.map((queue) -> summarize(queue, null))
+			.toList();
+	}
+
+	/**
+	 * Returns the holders that announce the run of a task. A lease of several locks is
+	 * returned once, and only if it holds all of them.
+	 */
+	public List<RunLease> runLeases() {
+		List<RunLease> runs = new ArrayList<>();
+		for (LockQueue queue : this.queues.locks().values()) {
+			for (QueueNode holder : queue.holderNodes()) {
+				RunLease run = holder.runLease(this.now);
+				if (run != null && isFirstOfGrantedLease(holder)) {
+					runs.add(run);
+				}
+			}
+		}
+		return runs;
+	}
+
+	private boolean isFirstOfGrantedLease(QueueNode holder) {
+		if (holder.locks().size() == 1) {
+			return true;
+		}
+		return holder.lock().equals(Collections.min(holder.locks())) && holder.locks()
+			.stream()
+			.map((lock) -> this.firstNodes.computeIfAbsent(lock, this::indexByCzxid).get(holder.czxid()))
+			.allMatch((node) -> node != null && this.queues.holds(node));
 	}
 
 	private static LockCounts countInUse(List<LockSummary> found) {

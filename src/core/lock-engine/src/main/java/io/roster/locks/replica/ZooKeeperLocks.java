@@ -33,12 +33,14 @@ import io.roster.locks.LockEvent;
 import io.roster.locks.LockKind;
 import io.roster.locks.LockList;
 import io.roster.locks.LockNames;
+import io.roster.locks.LockSummary;
 import io.roster.locks.LockView;
 import io.roster.locks.Locks;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.QueueEvent;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.RenewResult;
+import io.roster.locks.RunLease;
 import io.roster.locks.audit.AuditRecords;
 import io.roster.locks.audit.AuditTrail;
 import io.roster.locks.lease.LeaseProtocol;
@@ -516,6 +518,34 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
+	 * Returns the held leases under which scheduled tasks run. Does not read from
+	 * ZooKeeper, so a lease of another replica appears after half a second.
+	 * @return the leases
+	 * @throws LocksUnavailableException if this replica has never been in sync
+	 */
+	public List<RunLease> runLeases() {
+		requireLoaded();
+		return this.replica.views().runLeases();
+	}
+
+	/**
+	 * Returns the locks that store the claims of scheduled tasks. Does not read from
+	 * ZooKeeper.
+	 * @return the locks, each with its task
+	 * @throws LocksUnavailableException if this replica has never been in sync
+	 */
+	public List<LockSummary> claimedTasks() {
+		requireLoaded();
+		return this.replica.views().claimedTasks();
+	}
+
+	private void requireLoaded() {
+		if (!this.replica.isLoaded()) {
+			throw LocksUnavailableException.because("the queues have not been read yet");
+		}
+	}
+
+	/**
 	 * Returns for how long the oldest waiting lease that this replica knows has waited.
 	 * Does not read from ZooKeeper, and leaves out standbys.
 	 * @return the wait so far, or zero if no lease waits
@@ -558,9 +588,7 @@ public final class ZooKeeperLocks implements Locks {
 	 */
 	public Subscription watch(@Nullable String lock, @Nullable String knownRevision, Consumer<QueueEvent> listener) {
 		String name = (lock != null) ? this.limits.checkLock(lock) : null;
-		if (!this.replica.isLoaded()) {
-			throw LocksUnavailableException.because("the queues have not been read yet");
-		}
+		requireLoaded();
 		Watcher watcher = new Watcher(name, listener);
 		this.replica.executor.execute(() -> this.replica.watches.add(watcher, knownRevision, this.replica.isInSync()));
 		return () -> this.replica.executor.execute(() -> this.replica.watches.remove(watcher));

@@ -34,8 +34,8 @@ class AuditRecordsTests {
 	}
 
 	private static LockEvent forced() {
-		return new LockEvent.Ended("lock", "node", "lease", "alice", null, LockEvent.Cause.FORCED, null, "why", null,
-				1);
+		return new LockEvent.Ended("lock", "node", "lease", "alice", null, LockEvent.Cause.FORCED, null, "why", null, 1,
+				null);
 	}
 
 }

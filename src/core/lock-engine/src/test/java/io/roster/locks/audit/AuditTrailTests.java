@@ -76,7 +76,7 @@ class AuditTrailTests {
 
 	private static LockEvent expired(int revision) {
 		return new LockEvent.Ended("lock", "node", "lease", "alice", null, LockEvent.Cause.EXPIRED, null, null, null,
-				revision);
+				revision, null);
 	}
 
 	private final class SlowAppender extends AppenderBase<ILoggingEvent> {

@@ -1,0 +1,237 @@
+package io.roster.lockservice.tasks;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.WeakHashMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.Node;
+import io.roster.coordination.Snapshot;
+import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.znode.Reply;
+import io.roster.coordination.znode.RequestOutcome;
+import io.roster.coordination.znode.Znodes;
+import io.roster.locks.LocksUnavailableException;
+import org.apache.zookeeper.CreateMode;
+import org.apache.zookeeper.Op;
+
+/**
+ * The ended runs of all tasks, each in a znode {@code /roster/tasks/<task>/<run>}. One
+ * transaction creates runs and deletes those that they push out, so a run writes only its
+ * own few hundred bytes.
+ * <p>
+ * A transaction is planned from a mirror, and planned again if another replica was
+ * faster. Two replicas can together exceed a limit by their last transactions. Methods
+ * that write block, and fail with a {@link LocksUnavailableException}. Thread-safe.
+ */
+final class RunStore implements AutoCloseable {
+
+	static final String ROOT = "/roster/tasks";
+
+	private static final int MAX_RUN_BYTES = 16 * 1024;
+
+	private static final int MAX_ATTEMPTS = 10;
+
+	private static final int REPLY_TIMEOUT_SECONDS = 10;
+
+	private final Mirror mirror;
+
+	private final int maxTasks;
+
+	/** An entry goes when the mirror drops its node. */
+	private final Map<Node, Optional<TaskRun>> parsed = Collections.synchronizedMap(new WeakHashMap<>());
+
+	RunStore(Coordination coordination, int maxTasks) {
+		this.mirror = coordination.mirror(ROOT, MirrorOptions.withDataUpTo(MAX_RUN_BYTES));
+		this.maxTasks = maxTasks;
+	}
+
+	/** Fails unless the runs have been read. They stay readable during an outage. */
+	void requireLoaded() {
+		if (!this.mirror.snapshot().loaded()) {
+			throw unavailable("the runs of the tasks have not been read yet");
+		}
+	}
+
+	List<String> taskIds() {
+		return this.mirror.snapshot().children(ROOT).stream().map(Node::name).toList();
+	}
+
+	/** Returns the runs by their ids, without znodes that are no runs. */
+	Map<String, TaskRun> runsOf(String task) {
+		return runsOf(this.mirror.snapshot(), task);
+	}
+
+	private Map<String, TaskRun> runsOf(Snapshot snapshot, String task) {
+		Map<String, TaskRun> runs = new HashMap<>();
+		for (Node node : snapshot.children(path(task))) {
+			this.parsed.computeIfAbsent(node, (_) -> TaskRun.parse(task, node.name(), node.data()))
+				.ifPresent((run) -> runs.put(node.name(), run));
+		}
+		return runs;
+	}
+
+	/**
+	 * Stores runs in one transaction. A run that is already stored changes nothing.
+	 * @return the ids of the tasks that were left out, because there are too many
+	 */
+	Set<String> add(List<TaskRun> runs) {
+		Map<String, List<TaskRun>> byTask = runs.stream()
+			.collect(Collectors.groupingBy(TaskRun::task, LinkedHashMap::new, Collectors.toList()));
+		Set<String> refused = new HashSet<>();
+		commit((snapshot, znodes) -> {
+			refused.clear();
+			List<Op> changes = new ArrayList<>();
+			int room = this.maxTasks - snapshot.children(ROOT).size();
+			for (Map.Entry<String, List<TaskRun>> task : byTask.entrySet()) {
+				if (snapshot.node(path(task.getKey())).isEmpty()) {
+					if (room <= 0) {
+						refused.add(task.getKey());
+						continue;
+					}
+					room--;
+					changes.add(create(znodes, path(task.getKey()), new byte[0]));
+				}
+				changes.addAll(planRuns(snapshot, znodes, task.getKey(), task.getValue()));
+			}
+			return changes;
+		});
+		return refused;
+	}
+
+	private List<Op> planRuns(Snapshot snapshot, Znodes znodes, String task, List<TaskRun> added) {
+		Map<String, TaskRun> stored = runsOf(snapshot, task);
+		Map<String, TaskRun> merged = new HashMap<>(stored);
+		for (TaskRun run : added) {
+			merged.merge(run.run().id(), run, (known, _) -> run.replaces(known) ? run : known);
+		}
+		Set<String> kept = new TaskHistory(merged.values()).idsToKeep();
+		List<Op> changes = new ArrayList<>();
+		Set<String> unchanged = new HashSet<>();
+		for (Node node : snapshot.children(path(task))) {
+			if (kept.contains(node.name()) && Objects.equals(stored.get(node.name()), merged.get(node.name()))) {
+				unchanged.add(node.name());
+			}
+			else {
+				changes.add(Op.delete(node.path(), Znodes.ANY_VERSION));
+			}
+		}
+		merged.forEach((id, run) -> {
+			if (kept.contains(id) && !unchanged.contains(id)) {
+				changes.add(create(znodes, path(task) + "/" + id, run.bytes()));
+			}
+		});
+		return changes;
+	}
+
+	private static Op create(Znodes znodes, String path, byte[] data) {
+		return znodes.createOp(path, data, ZnodeGrant.PRIVATE, CreateMode.PERSISTENT);
+	}
+
+	/**
+	 * Deletes a task with its runs, unless it gets another run meanwhile that fails the
+	 * condition.
+	 * @param condition tests the stored runs by their ids, also if there are none
+	 */
+	void deleteIf(String task, Predicate<Map<String, TaskRun>> condition) {
+		commit((snapshot, _) -> {
+			List<Op> changes = new ArrayList<>();
+			if (condition.test(runsOf(snapshot, task)) && snapshot.node(path(task)).isPresent()) {
+				snapshot.children(path(task)).forEach((run) -> changes.add(Op.delete(run.path(), Znodes.ANY_VERSION)));
+				changes.add(Op.delete(path(task), Znodes.ANY_VERSION));
+			}
+			return changes;
+		});
+	}
+
+	/** Waits until the mirror has all that other replicas have written so far. */
+	void sync() {
+		requireDecided(await(Znodes.inStepWith(this.mirror).sync()));
+		await(this.mirror.caughtUp());
+	}
+
+	private void commit(BiFunction<Snapshot, Znodes, List<Op>> plan) {
+		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
+			if (this.mirror.stale()) {
+				throw unavailable("the ensemble cannot be reached");
+			}
+			Znodes znodes = Znodes.inStepWith(this.mirror);
+			Snapshot snapshot = this.mirror.snapshot();
+			List<Op> changes = plan.apply(snapshot, znodes);
+			if (changes.isEmpty()) {
+				return;
+			}
+			if (snapshot.node(ROOT).isEmpty()) {
+				requireDecided(await(znodes.ensure(ROOT, ZnodeGrant.PRIVATE)));
+			}
+			Reply reply = await(znodes.commit(changes));
+			if (reply.isDone()) {
+				await(this.mirror.caughtUp());
+				return;
+			}
+			requireDecided(reply);
+			sync();
+		}
+		throw unavailable("other replicas keep changing the runs of these tasks");
+	}
+
+	private void requireDecided(Reply reply) {
+		if (reply.isOverQuota()) {
+			throw new IllegalStateException("the ZooKeeper quota is full", reply.failure());
+		}
+		if (reply.outcome() == RequestOutcome.LOST) {
+			throw unavailable("the connection to the ensemble was lost");
+		}
+		if (reply.outcome() == RequestOutcome.REFUSED) {
+			throw unavailable("the ensemble refuses to write below " + ROOT + ": " + reply.failure());
+		}
+	}
+
+	private <T> T await(CompletableFuture<T> reply) {
+		try {
+			return reply.get(REPLY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
+		}
+		catch (InterruptedException _) {
+			Thread.currentThread().interrupt();
+			throw unavailable("this replica of the lock service stops");
+		}
+		catch (TimeoutException _) {
+			throw unavailable("the ensemble did not answer in time");
+		}
+		catch (ExecutionException ex) {
+			throw new CompletionException(ex.getCause());
+		}
+	}
+
+	private LocksUnavailableException unavailable(String reason) {
+		return LocksUnavailableException.because(Objects.requireNonNullElse(this.mirror.refusal(), reason));
+	}
+
+	private static String path(String task) {
+		return ROOT + "/" + task;
+	}
+
+	@Override
+	public void close() {
+		this.mirror.close();
+	}
+
+}
