@@ -111,7 +111,7 @@ class KnownFaultsTests extends AbstractReplicasTests {
 		CompletableFuture<AcquireResult> next = this.b.acquire(this.lock, this.second, TestReplica.LONG);
 		this.a.awaitPlaces(this.lock, 2);
 		// From the end of the queue, so that nobody is granted in between.
-		for (String node : nodes().stream().sorted((one, two) -> -last10(one).compareTo(last10(two))).toList()) {
+		for (String node : nodes().stream().sorted((one, two) -> last10(two).compareTo(last10(one))).toList()) {
 			this.raw.delete().forPath("/locks/" + this.lock + "/" + node);
 		}
 		this.raw.delete().forPath("/locks/" + this.lock);
