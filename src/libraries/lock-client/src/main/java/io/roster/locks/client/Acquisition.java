@@ -177,6 +177,10 @@ final class Acquisition {
 			retryWith(this.requests.options().withMode(Mode.EXCLUSIVE));
 			return;
 		}
+		if (response.rejectsMetadata() && this.requests.options().metadata().containsKey(TaskRun.METADATA_KEY)) {
+			retryWith(TaskRun.withoutAnnouncement(this.requests.options()));
+			return;
+		}
 		boolean isTask = this.requests.options().metadata().containsKey(AcquireRequest.APPLICATION);
 		if (isTask && response.rejectsMetadata()) {
 			Map<String, String> metadata = new HashMap<>(this.requests.options().metadata());

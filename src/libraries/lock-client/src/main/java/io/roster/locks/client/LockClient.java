@@ -3,6 +3,7 @@ package io.roster.locks.client;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
+import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,6 +86,8 @@ public final class LockClient implements AutoCloseable {
 	 * The releases in progress, including those started by other threads.
 	 */
 	private final Map<Object, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
+
+	private final RunReports runReports = new RunReports(this, Clock.systemUTC());
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -519,6 +522,7 @@ public final class LockClient implements AutoCloseable {
 				// Listeners are called sequentially, so this task runs after all of them.
 			}, this.threads));
 		}
+		pending.add(this.runReports.flush());
 		this.threads.close();
 		pending.addAll(this.releases.values());
 		LeaseCalls.awaitRelease(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)), "all locks");
@@ -576,6 +580,10 @@ public final class LockClient implements AutoCloseable {
 
 	Replicas replicas() {
 		return this.replicas;
+	}
+
+	RunReports runReports() {
+		return this.runReports;
 	}
 
 	Duration patience() {

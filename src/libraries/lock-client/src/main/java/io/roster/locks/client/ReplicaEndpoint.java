@@ -159,13 +159,18 @@ final class ReplicaEndpoint {
 	 */
 	CompletableFuture<Boolean> probe() {
 		try {
-			return sendOverHttp(PROBE, this.context.token.authorizationHeader(), new Replicas.ResponseFuture())
+			return sendOverHttp(PROBE)
 				.handle((response, failure) -> response != null && response.status() == ServiceResponse.OK);
 		}
 		catch (LockUnavailableException | IllegalStateException ex) {
 			log.debug("{} was not probed", this.url, ex);
 			return CompletableFuture.completedFuture(false);
 		}
+	}
+
+	/** Sends one HTTP request. May block in the token supplier, or throw its failure. */
+	CompletableFuture<ServiceResponse> sendOverHttp(Request request) {
+		return sendOverHttp(request, this.context.token.authorizationHeader(), new Replicas.ResponseFuture());
 	}
 
 	/**

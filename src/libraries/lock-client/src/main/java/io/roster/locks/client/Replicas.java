@@ -103,6 +103,16 @@ final class Replicas {
 	}
 
 	/**
+	 * Sends one HTTP request whose failure must not affect locks. It changes neither the
+	 * current replica nor {@link #isReachable()}. May block in the token supplier.
+	 * @param attempt the number of earlier attempts, which selects the replica
+	 */
+	CompletableFuture<ServiceResponse> sendAside(Request request, int attempt) {
+		return this.replicas.get(Math.floorMod(this.currentIndex.get() + attempt, this.replicas.size()))
+			.sendOverHttp(request);
+	}
+
+	/**
 	 * Returns whether the service is considered reachable. The result is {@code false}
 	 * from the time a call has failed at all replicas in turn until the next response.
 	 */

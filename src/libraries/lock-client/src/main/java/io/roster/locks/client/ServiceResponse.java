@@ -56,7 +56,7 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 	 * replica would return them for a long time.
 	 */
 	private static final Set<String> CAPACITY_PROBLEMS = Set.of("too-many-locks", "too-many-own-locks",
-			"quota-exceeded");
+			"too-many-tasks", "quota-exceeded");
 
 	ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 		this(status, body, sentAt, retryAfter, "");

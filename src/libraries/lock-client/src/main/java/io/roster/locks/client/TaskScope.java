@@ -4,7 +4,9 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.regex.Pattern;
 
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.LockNames;
@@ -24,6 +26,8 @@ public final class TaskScope {
 
 	/** The length of the parts around the task in {@code task:<task>:<hash>}. */
 	private static final int CLAIM_FRAME_LENGTH = "task::00000000".length();
+
+	private static final Pattern UNSAFE_IN_ID = Pattern.compile("[^A-Za-z0-9._-]");
 
 	private final @Nullable String application;
 
@@ -102,6 +106,21 @@ public final class TaskScope {
 	 */
 	public String claimName(String task, int hash) {
 		return "task:%s:%08x".formatted(qualify(task, LockNames.MAX_LENGTH - CLAIM_FRAME_LENGTH), hash);
+	}
+
+	/**
+	 * Returns the id under which the lock service keeps the runs of a task. Unlike the
+	 * name of the claims, it depends on neither the lock nor the schedule.
+	 */
+	String taskId(String name, String identity) {
+		String owner = this.isOwn ? Objects.requireNonNullElse(this.application, "") : "";
+		byte[] key = String.join("\n", owner, name, identity).getBytes(StandardCharsets.UTF_8);
+		String readable = UNSAFE_IN_ID.matcher(owner.isEmpty() ? name : owner + "." + name).replaceAll("_");
+		return "%.150s~%016x".formatted(readable, UUID.nameUUIDFromBytes(key).getLeastSignificantBits());
+	}
+
+	@Nullable String application() {
+		return this.application;
 	}
 
 	private String qualify(String name, int maxLength) {

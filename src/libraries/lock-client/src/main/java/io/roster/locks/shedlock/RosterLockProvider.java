@@ -2,11 +2,13 @@ package io.roster.locks.shedlock;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.client.TaskRun;
 import io.roster.locks.client.TaskTurn;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
@@ -26,6 +28,8 @@ import net.javacrumbs.shedlock.support.LockException;
  * own tasks, that lock is {@code <application>:<name>}. During the run, the task also
  * holds the name itself. While a task of another application holds that name, the task
  * waits, for a third of {@code lockAtMostFor} at most.
+ * <li>The lock service keeps the start and the duration of each run. ShedLock does not
+ * pass on the result.
  * <li>The clocks of different machines are never compared.
  * <li>{@code extend} can increase the TTL. If the new {@code lockAtMostFor} is shorter,
  * the TTL is unchanged.
@@ -78,7 +82,11 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 		}
 		this.client.taskScope().requireApplication(configuration.getName());
 		try {
-			return acquire(configuration).map((leases) -> new TaskLock(leases, configuration));
+			TaskRun run = TaskRun.withoutResult(this.client, configuration.getName());
+			return acquire(configuration, run).map((leases) -> {
+				run.begin(Objects.requireNonNullElse(this.options.owner(), this.client.owner()), leases);
+				return new TaskLock(leases, run, configuration);
+			});
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
@@ -86,11 +94,11 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 		}
 	}
 
-	private Optional<List<HeldLock>> acquire(LockConfiguration configuration) throws InterruptedException {
+	private Optional<List<HeldLock>> acquire(LockConfiguration configuration, TaskRun run) throws InterruptedException {
 		AcquireOptions options = this.options.withTtl(configuration.getLockAtMostFor());
 		String name = configuration.getName();
 		String ownName = this.client.taskScope().lockName(name);
-		Optional<HeldLock> own = this.client.tryAcquire(ownName, options);
+		Optional<HeldLock> own = this.client.tryAcquire(ownName, run.announce(options));
 		own.ifPresent((lease) -> lease.keepAtLeast(configuration.getLockAtLeastFor()));
 		if (own.isEmpty() || ownName.equals(name)) {
 			return own.map(List::of);

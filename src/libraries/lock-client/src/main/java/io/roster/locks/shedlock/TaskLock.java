@@ -5,6 +5,7 @@ import java.util.Optional;
 
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LeaseLostException;
+import io.roster.locks.client.TaskRun;
 import net.javacrumbs.shedlock.core.AbstractSimpleLock;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -19,10 +20,13 @@ final class TaskLock extends AbstractSimpleLock {
 
 	private final List<HeldLock> leases;
 
+	private final TaskRun run;
+
 	/** Wraps the leases, of which the first is kept for {@code lockAtLeastFor}. */
-	TaskLock(List<HeldLock> leases, LockConfiguration configuration) {
+	TaskLock(List<HeldLock> leases, TaskRun run, LockConfiguration configuration) {
 		super(configuration);
 		this.leases = leases;
+		this.run = run;
 	}
 
 	/**
@@ -31,6 +35,7 @@ final class TaskLock extends AbstractSimpleLock {
 	 */
 	@Override
 	protected void doUnlock() {
+		this.run.ended();
 		// The first lease goes last, so that its next holder finds the other one free.
 		for (int i = this.leases.size() - 1; i >= 0; i--) {
 			release(this.leases.get(i));
@@ -61,7 +66,7 @@ final class TaskLock extends AbstractSimpleLock {
 				lease.extend(configuration.getLockAtMostFor());
 			}
 			this.leases.get(0).keepAtLeast(configuration.getLockAtLeastFor());
-			return Optional.of(new TaskLock(this.leases, configuration));
+			return Optional.of(new TaskLock(this.leases, this.run, configuration));
 		}
 		catch (LeaseLostException ex) {
 			return Optional.empty();

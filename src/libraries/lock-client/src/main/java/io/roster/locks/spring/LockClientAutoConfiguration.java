@@ -12,6 +12,7 @@ import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockClientBuilder;
 import io.roster.locks.client.LostLock;
+import io.roster.locks.client.TaskRun;
 import io.roster.locks.spring.withlock.task.LockedTasks;
 import io.roster.ssl.FollowedBundle;
 
@@ -79,7 +80,9 @@ public final class LockClientAutoConfiguration {
 		for (LockClientBuilderCustomizer customizer : customizers.orderedStream().toList()) {
 			customizer.customize(builder);
 		}
-		return builder.build();
+		LockClient client = builder.build();
+		TaskRun.nameInstance(client, new InstanceLookup(context)::find);
+		return client;
 	}
 
 	private static TaskScope createTaskScope(LockClientProperties properties, Environment environment) {

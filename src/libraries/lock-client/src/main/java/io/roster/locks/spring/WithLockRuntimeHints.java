@@ -4,12 +4,13 @@ import java.util.List;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.aot.hint.MemberCategory;
 import org.springframework.aot.hint.RuntimeHints;
 import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /**
  * Registers the reflection hints that {@link WithLock} needs to detect transactions,
- * persistence libraries and the fencing guard in a native image. Without these hints, the
+ * persistence libraries, the fencing guard and discovery in a native image. Without these hints, the
  * libraries would be treated as absent.
  */
 final class WithLockRuntimeHints implements RuntimeHintsRegistrar {
@@ -25,6 +26,7 @@ final class WithLockRuntimeHints implements RuntimeHintsRegistrar {
 		for (String type : OPTIONAL_TYPES) {
 			hints.reflection().registerTypeIfPresent(classLoader, type);
 		}
+		hints.reflection().registerTypeIfPresent(classLoader, InstanceLookup.SOURCE_TYPE, MemberCategory.INVOKE_PUBLIC_METHODS);
 	}
 
 }

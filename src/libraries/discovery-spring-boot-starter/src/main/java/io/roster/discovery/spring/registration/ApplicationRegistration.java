@@ -44,7 +44,7 @@ import org.springframework.context.event.EventListener;
  * registration. This is the context that starts the first server to be registered or,
  * until then, the first context with discovery.
  */
-final class ApplicationRegistration implements RegisteredInstance, PauseHandler {
+final class ApplicationRegistration implements RegisteredInstance, ListedInstance, PauseHandler {
 
 	private static final Logger logger = LoggerFactory.getLogger(ApplicationRegistration.class);
 
@@ -156,6 +156,20 @@ final class ApplicationRegistration implements RegisteredInstance, PauseHandler 
 	@Override
 	public synchronized Optional<String> id() {
 		return registrations().flatMap((registration) -> registration.registeredAs().stream()).findFirst();
+	}
+
+	@Override
+	public synchronized Map<String, String> listedAs() {
+		for (AddedInstance added : this.instances.values()) {
+			InstanceData data = (added.registration != null) ? added.registration.data() : currentData(added);
+			String host = data.address();
+			if (host != null && data.port() != null) {
+				boolean needsBrackets = host.contains(":") && !host.startsWith("[");
+				String endpoint = (needsBrackets ? "[" + host + "]" : host) + ":" + data.port();
+				return Map.of("service", Lanes.registeredName(added.instance.getName(), this.lane), "endpoint", endpoint);
+			}
+		}
+		return Map.of();
 	}
 
 	/**

@@ -229,7 +229,12 @@ public final class LockInterceptor implements MethodInterceptor {
 				return endCallOnCompletion(stage, call);
 			}
 			call.requireNoUnseenLoss((loss) -> attempt.setUserAttribute(LOSS_ATTRIBUTE, loss));
+			call.run.returned(result);
 			return result;
+		}
+		catch (Throwable ex) {
+			call.run.end(ex);
+			throw ex;
 		}
 		finally {
 			if (!continuesAsynchronously) {
@@ -270,6 +275,7 @@ public final class LockInterceptor implements MethodInterceptor {
 		CompletableFuture<@Nullable Object> result = new CompletableFuture<>();
 		var _ = work.handle((value, failure) -> {
 			Throwable problem = (failure != null) ? failure : findFailure(call, value);
+			call.run.end(problem);
 			return call.end().thenRun(() -> {
 				if (problem != null) {
 					result.completeExceptionally(problem);

@@ -60,6 +60,8 @@ public final class LockedCall {
 
 	final RunningWork work = new RunningWork();
 
+	final RunRecorder run;
+
 	private final List<String> names;
 
 	/** The locks of the task, if the method is scheduled. */
@@ -118,6 +120,7 @@ public final class LockedCall {
 		this.names = names;
 		this.taskLocks = taskLocks;
 		this.occurrence = occurrence;
+		this.run = new RunRecorder(occurrence);
 		this.isFirstTaskAttempt = isFirstTaskAttempt;
 		this.lastHolder = (taskLocks != null) ? taskLocks.lastHolder() : new LastHolder();
 		this.runningCalls = runningCalls;
@@ -180,7 +183,7 @@ public final class LockedCall {
 		}
 		this.enclosingCall = caller;
 		this.owner = resolveOwner(caller, transactionLocks);
-		AcquireOptions options = this.method.createOptions(defaultOptions(), this.owner);
+		AcquireOptions options = this.run.announce(this.method.createOptions(defaultOptions(), this.owner));
 		List<String> missingNames = new ArrayList<>();
 		List<CallQueue> queuesToJoin = new ArrayList<>();
 		for (String name : this.names) {
@@ -448,6 +451,7 @@ public final class LockedCall {
 	 * its proxy has returned.
 	 */
 	@Nullable Object proceed(MethodInvocation invocation) throws Throwable {
+		this.run.begin(this.owner, this.locks.values());
 		LockedCall previousCall = CURRENT.get();
 		CURRENT.set(this);
 		try {

@@ -45,16 +45,20 @@ final class ReactiveCalls {
 	static Object invokeUnderLock(Callable<@Nullable LockedCall> callFactory, ProxyMethodInvocation invocation) {
 		Flux<Object> values = Flux.usingWhen(Mono.fromCallable(callFactory),
 				(call) -> Flux.deferContextual((context) -> acquireAndProceed(call, context, invocation)),
-				ReactiveCalls::end, (call, failure) -> end(call), ReactiveCalls::endAfterWork);
+				(call) -> end(call, null), ReactiveCalls::end, ReactiveCalls::endAfterWork);
 		return adaptToReturnType(invocation.getMethod(), values);
 	}
 
-	private static Mono<?> end(LockedCall call) {
+	private static Mono<?> end(LockedCall call, @Nullable Throwable failure) {
+		call.run.end(failure);
 		return Mono.fromFuture(call.end(), true);
 	}
 
 	private static Mono<?> endAfterWork(LockedCall call) {
-		return Mono.fromFuture(call.work.drain().thenCompose((drained) -> call.end()), true);
+		return Mono.fromFuture(call.work.drain().thenCompose((drained) -> {
+			call.run.end(new CancellationException());
+			return call.end();
+		}), true);
 	}
 
 	private static Flux<Object> acquireAndProceed(LockedCall call, ContextView context,

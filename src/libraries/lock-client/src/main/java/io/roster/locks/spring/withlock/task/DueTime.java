@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Function;
 
 import org.jspecify.annotations.Nullable;
 
@@ -17,8 +18,10 @@ import org.jspecify.annotations.Nullable;
  * @param rate the fixed rate of the task, or zero for a cron task
  * @param waitUntil the time at which this instance begins the following occurrence. With
  * a fixed rate, that is somewhere in the next period
+ * @param nextStart returns the time at which the task is due again, if a run ends at the
+ * given time, or {@code null} if it is never due again
  */
-record DueTime(Instant instant, @Nullable Instant next, Duration rate, Instant waitUntil) {
+record DueTime(Instant instant, @Nullable Instant next, Duration rate, Instant waitUntil, Function<Instant, @Nullable Instant> nextStart) {
 
 	/**
 	 * The maximum delay with which the lock service expires a lease.

@@ -59,14 +59,18 @@ final class DueTimeScheduler implements TaskScheduler {
 		ScheduledFuture<?> schedule = this.scheduler.schedule(locked, (context) -> {
 			Instant due = trigger.nextExecution(context);
 			if (due != null) {
-				Instant next = trigger.nextExecution(new SimpleTriggerContext(due, due, due));
+				Instant next = nextExecution(trigger, due, due);
 				Instant waitUntil = Objects.requireNonNullElse(next, due.plus(TaskClaims.RETENTION));
-				dueTimes.add(new DueTime(due, next, Duration.ZERO, waitUntil));
+				dueTimes.add(new DueTime(due, next, Duration.ZERO, waitUntil, (end) -> nextExecution(trigger, due, end)));
 			}
 			return due;
 		});
 		locked.setSchedule(schedule);
 		return schedule;
+	}
+
+	private static @Nullable Instant nextExecution(Trigger trigger, Instant due, Instant end) {
+		return trigger.nextExecution(new SimpleTriggerContext(due, due, end));
 	}
 
 	@Override
@@ -126,7 +130,8 @@ final class DueTimeScheduler implements TaskScheduler {
 			long run = runs.getAndIncrement();
 			long periodNumber = Duration.between(Instant.EPOCH, start).dividedBy(period) + run;
 			Instant due = Instant.EPOCH.plus(period.multipliedBy(periodNumber));
-			return new DueTime(due, due.plus(period), period, start.plus(period.multipliedBy(run + 1)));
+			Instant nextStart = start.plus(period.multipliedBy(run + 1));
+			return new DueTime(due, due.plus(period), period, nextStart, (_) -> nextStart);
 		};
 	}
 

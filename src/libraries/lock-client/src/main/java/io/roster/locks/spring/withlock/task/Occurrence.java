@@ -20,6 +20,7 @@ import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockUnavailableException;
 import io.roster.locks.client.TaskClaims;
+import io.roster.locks.client.TaskRun;
 import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.method.LockedMethod;
 import io.roster.locks.spring.withlock.task.SkippedOccurrences.Reason;
@@ -77,6 +78,9 @@ public final class Occurrence {
 
 	private @Nullable String owner;
 
+	/** The run that the next leases announce. It outlasts a wait and a postponement. */
+	private @Nullable TaskRun upcomingRun;
+
 	private volatile boolean isClaimed;
 
 	private volatile boolean isPostponed;
@@ -103,7 +107,12 @@ public final class Occurrence {
 			String claimName = tasks.claimName(client.taskScope(), method.method(), beanName, locks.ownNames(), rate());
 			this.target = new Target(method, locks, claimName, client, tasks.skipped());
 		}
-		return target().method().equals(method);
+		if (!target().method().equals(method)) {
+			return false;
+		}
+		// The locks of the latest call know who holds them.
+		this.target = new Target(method, locks, target().claimName(), client, tasks.skipped());
+		return true;
 	}
 
 	/**
@@ -115,6 +124,28 @@ public final class Occurrence {
 			this.owner = proposed;
 		}
 		return this.owner;
+	}
+
+	/** Returns the run of the next attempt. */
+	public synchronized TaskRun upcomingRun() {
+		if (this.upcomingRun == null) {
+			String className = target().method().method().getDeclaringClass().getName();
+			Instant instant = (this.due != null) ? this.due.instant() : null;
+			this.upcomingRun = TaskRun.withResult(target().client(), target().locks().task(), className, instant,
+					this::nextDue);
+		}
+		return this.upcomingRun;
+	}
+
+	/** Returns the {@link #upcomingRun()}, so that a retry gets a new one. */
+	public synchronized TaskRun takeRun() {
+		TaskRun run = upcomingRun();
+		this.upcomingRun = null;
+		return run;
+	}
+
+	private @Nullable Instant nextDue() {
+		return (this.due != null) ? this.due.nextStart().apply(this.task.now()) : null;
 	}
 
 	private Target target() {
@@ -345,13 +376,15 @@ public final class Occurrence {
 	}
 
 	/**
-	 * Logs and counts the occurrence as skipped, provided that this instance has claimed
-	 * it.
+	 * Logs, counts and records the occurrence as skipped, provided that this instance has
+	 * claimed it.
 	 */
 	public void reportSkipped(Reason reason, String detail) {
 		if (this.isClaimed) {
 			Instant instant = Objects.requireNonNull(this.due).instant();
 			target().skipped().add(target().method().toString(), instant, reason, detail);
+			String holder = (reason == Reason.BUSY) ? target().locks().lastHolder().owner() : null;
+			takeRun().skipped(agreeOnOwner(target().client().owner()), reason.name(), holder);
 		}
 	}
 

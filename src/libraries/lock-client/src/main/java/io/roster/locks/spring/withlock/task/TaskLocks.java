@@ -16,6 +16,7 @@ import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockHolders;
 import io.roster.locks.client.TaskAcquisition;
 import io.roster.locks.client.TaskAcquisition.Lease;
+import io.roster.locks.client.TaskRun;
 
 /**
  * The locks of one call of a scheduled method. The written names exclude all other code.
@@ -104,7 +105,7 @@ public final class TaskLocks {
 		List<String> written = names.stream().filter((name) -> !own.contains(name)).toList();
 		// The TTL of the options covers keepAtLeast. After a crash, it would block
 		// requests.
-		AcquireOptions writtenOptions = options.withTtl(this.client.defaults().ttl());
+		AcquireOptions writtenOptions = TaskRun.withoutAnnouncement(options).withTtl(this.client.defaults().ttl());
 		Duration firstWait = waitsForOwnRun ? options.maxWait() : Duration.ZERO;
 		return TaskAcquisition.start(this.client, new Lease(own, options), new Lease(written, writtenOptions),
 				firstWait, (lease, holders) -> {

@@ -1,0 +1,207 @@
+package io.roster.locks.client;
+
+import java.nio.charset.StandardCharsets;
+import java.time.Clock;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+import io.roster.locks.client.thread.Timeouts;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Sends the results of {@linkplain TaskRun runs} to the lock service, in batches and one
+ * request at a time. Results wait in a bounded queue during an outage, because the lock
+ * service would otherwise keep their runs as lost. This class is thread-safe, and none of
+ * its methods blocks.
+ */
+final class RunReports {
+
+	/** The most results that wait. Beyond that, the oldest is dropped. */
+	private static final int CAPACITY = 1_000;
+
+	private static final Logger log = LoggerFactory.getLogger(RunReports.class);
+
+	/** The most results that the lock service accepts in one request. */
+	private static final int BATCH_SIZE = 100;
+
+	/** The size at which a batch is full. The lock service accepts 64 KB. */
+	private static final int BATCH_BYTES = 48_000;
+
+	/** The pause in which the results of tasks with the same due time gather. */
+	private static final Duration GATHERING_PAUSE = Duration.ofMillis(100);
+
+	private static final Duration MAX_RETRY_PAUSE = Duration.ofSeconds(10);
+
+	private static final Duration CLOSE_TIMEOUT = Duration.ofSeconds(2);
+
+	private static final int STORED = 204;
+
+	private static final int NOT_FOUND = 404;
+
+	private final LockClient client;
+
+	private final Clock clock;
+
+	private volatile Supplier<TaskRun.@Nullable Instance> instance = () -> null;
+
+	// Everything below is guarded by this.
+
+	private final Deque<String> queue = new ArrayDeque<>();
+
+	/** The future of {@link #flush()}. */
+	private CompletableFuture<Boolean> drained = CompletableFuture.completedFuture(true);
+
+	private State state = State.IDLE;
+
+	/** The number of requests in a row that were not stored. */
+	private int failures;
+
+	private boolean hasWarned;
+
+	RunReports(LockClient client, Clock clock) {
+		this.client = client;
+		this.clock = clock;
+	}
+
+	Instant now() {
+		return this.clock.instant().truncatedTo(ChronoUnit.MILLIS);
+	}
+
+	TaskRun.@Nullable Instance instance() {
+		return this.instance.get();
+	}
+
+	void setInstance(Supplier<TaskRun.@Nullable Instance> instance) {
+		this.instance = instance;
+	}
+
+	/** Queues the JSON object of one result. */
+	synchronized void add(String report) {
+		this.queue.addLast(report);
+		dropOverflow();
+		if (this.state == State.IDLE) {
+			sendNext();
+		}
+	}
+
+	private void dropOverflow() {
+		while (this.queue.size() > CAPACITY) {
+			this.queue.removeFirst();
+		}
+	}
+
+	private void sendNext() {
+		if (this.queue.isEmpty()) {
+			becomeIdle();
+			return;
+		}
+		this.state = State.SENDING;
+		List<String> batch = takeBatch();
+		int attempt = this.failures;
+		// The token supplier may block, and the senders are needed for renewals.
+		var _ = CompletableFuture.supplyAsync(() -> send(batch, attempt), this.client.workers())
+			.thenCompose(Function.identity())
+			.whenComplete((response, failure) -> onResponse(batch, response, failure));
+	}
+
+	private List<String> takeBatch() {
+		List<String> batch = new ArrayList<>();
+		int bytes = 0;
+		while (batch.size() < BATCH_SIZE && bytes < BATCH_BYTES && !this.queue.isEmpty()) {
+			String report = this.queue.removeFirst();
+			bytes += report.getBytes(StandardCharsets.UTF_8).length;
+			batch.add(report);
+		}
+		return batch;
+	}
+
+	private CompletableFuture<ServiceResponse> send(List<String> batch, int attempt) {
+		String body = "{\"runs\":[" + String.join(",", batch) + "]}";
+		Request request = new Request("POST", "/api/v1/task-runs", body, this.client.answerTimeout());
+		return this.client.replicas().sendAside(request, attempt);
+	}
+
+	private synchronized void onResponse(List<String> batch, @Nullable ServiceResponse response,
+			@Nullable Throwable failure) {
+		if (response == null || response.isRetryable()) {
+			log.debug("The results of {} runs are not stored yet", batch.size(), failure);
+			batch.reversed().forEach(this.queue::addFirst);
+			dropOverflow();
+			backOff();
+			return;
+		}
+		if (response.status() == NOT_FOUND) {
+			// The lock service of roster-test, or of an earlier release, keeps no runs.
+			backOff();
+			return;
+		}
+		if (response.status() != STORED && !this.hasWarned) {
+			this.hasWarned = true;
+			log.warn("Runs of scheduled tasks are not recorded: {}", response.toException().getMessage());
+		}
+		this.failures = 0;
+		if (this.client.isClosed() || this.queue.size() >= BATCH_SIZE) {
+			sendNext();
+		}
+		else {
+			pause(GATHERING_PAUSE);
+		}
+	}
+
+	private void backOff() {
+		this.failures++;
+		if (this.client.isClosed()) {
+			this.queue.clear();
+			becomeIdle();
+		}
+		else {
+			pause(Duration.ofSeconds(Math.min(this.failures, MAX_RETRY_PAUSE.toSeconds())));
+		}
+	}
+
+	private void pause(Duration time) {
+		this.state = State.PAUSED;
+		this.client.schedule(time, this::endPause);
+	}
+
+	private synchronized void endPause() {
+		if (this.state == State.PAUSED) {
+			sendNext();
+		}
+	}
+
+	private void becomeIdle() {
+		this.state = State.IDLE;
+		this.drained.complete(true);
+	}
+
+	/**
+	 * Sends the waiting results of a closed client, until a request fails.
+	 * @return a future that completes after that, or after two seconds
+	 */
+	synchronized CompletableFuture<?> flush() {
+		CompletableFuture<Boolean> sent = new CompletableFuture<>();
+		this.drained = sent;
+		if (this.state != State.SENDING) {
+			sendNext();
+		}
+		return Timeouts.completeAfter(CLOSE_TIMEOUT, sent, false);
+	}
+
+	private enum State {
+
+		IDLE, SENDING, PAUSED
+
+	}
+
+}
