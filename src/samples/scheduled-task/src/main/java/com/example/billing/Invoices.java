@@ -13,7 +13,7 @@ class Invoices {
 	private final AtomicInteger runs = new AtomicInteger();
 
 	/** Runs each night in only one instance of the application. */
-	@Scheduled(cron = "0 0 3 * * *")
+	@Scheduled(cron = "0 0 4 * * *")
 	@SchedulerLock(name = "invoices", lockAtLeastFor = "1m")
 	void send() {
 		this.runs.incrementAndGet();

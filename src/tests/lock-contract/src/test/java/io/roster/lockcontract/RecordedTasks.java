@@ -11,6 +11,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.spring.WithLock;
 import reactor.core.publisher.Mono;
 
+import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
 import org.springframework.scheduling.annotation.Async;
@@ -33,12 +34,14 @@ final class RecordedTasks {
 
 	/**
 	 * Starts an application whose task never ends.
-	 * @param args the URL of the lock service, and the name of the application
+	 * @param args {@code --lock-service}, and the {@code --name} of the application
 	 */
 	public static void main(String[] args) {
-		Settings settings = new Settings(args[1], URI.create(args[0]), "", Path.of(""), new Credentials());
-		Application.start(settings, List.of(Gated.class), "spring.application.name=" + args[1],
-				"roster.locks.client.ttl=5s");
+		SimpleCommandLinePropertySource options = new SimpleCommandLinePropertySource(args);
+		String name = options.getProperty("name");
+		URI lockService = URI.create(options.getProperty("lock-service"));
+		Application.start(new Settings(name, lockService, "", Path.of(""), new Credentials()), List.of(Gated.class),
+				"spring.application.name=" + name);
 	}
 
 	@EnableScheduling

@@ -162,11 +162,9 @@ final class ApplicationRegistration implements RegisteredInstance, ListedInstanc
 	public synchronized Map<String, String> listedAs() {
 		for (AddedInstance added : this.instances.values()) {
 			InstanceData data = (added.registration != null) ? added.registration.data() : currentData(added);
-			String host = data.address();
-			if (host != null && data.port() != null) {
-				boolean needsBrackets = host.contains(":") && !host.startsWith("[");
-				String endpoint = (needsBrackets ? "[" + host + "]" : host) + ":" + data.port();
-				return Map.of("service", Lanes.registeredName(added.instance.getName(), this.lane), "endpoint", endpoint);
+			if (data.address() != null && data.port() != null) {
+				String service = Lanes.registeredName(added.instance.getName(), this.lane);
+				return Map.of("service", service, "endpoint", data.address() + ":" + data.port());
 			}
 		}
 		return Map.of();
