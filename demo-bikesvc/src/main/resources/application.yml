@@ -57,6 +57,9 @@ roster:
       patience: 5s
 ride:
   price: "2.50"
+stocktaking:
+  # "-" switches the task off.
+  cron: "*/15 * * * * *"
 management:
   endpoints:
     web:

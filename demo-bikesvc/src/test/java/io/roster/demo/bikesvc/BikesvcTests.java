@@ -45,7 +45,7 @@ class BikesvcTests {
 	static void start() throws IOException {
 		ensemble = LocalEnsemble.start(1);
 		lock = new OneLock();
-		application = SpringApplication.run(BikesvcApplication.class, "--server.port=0",
+		application = SpringApplication.run(BikesvcApplication.class, "--server.port=0", "--stocktaking.cron=-",
 				"--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
 				"--roster.locks.client.urls=" + lock.url(), "--roster.locks.client.patience=300ms");
 	}

@@ -45,7 +45,7 @@ class DemoIT {
 
 	@Test
 	void theDemoWorksAndLeavesNoProcessAfterItStops() throws Exception {
-		try (RunningDemo demo = RunningDemo.start(this.folder)) {
+		try (RunningDemo demo = RunningDemo.startWithTask(this.folder)) {
 			List<ProcessHandle> processes = demo.processes();
 			assertThat(processes).as(demo.output()).hasSize(PROCESSES);
 			for (ProcessHandle process : processes) {
@@ -73,6 +73,7 @@ class DemoIT {
 				assertThat(rental.status()).as(rental.body()).isEqualTo(201);
 				changeThePrice(demo, roster);
 				tryALane(demo);
+				seeTheRunsOfTheTask(demo, roster);
 				stopUnderLoad(demo, third);
 			}
 			ProcessHandle member = stopAndStartTheLeadingMember(demo);
@@ -220,6 +221,15 @@ class DemoIT {
 			}
 		}
 		assertThat(inLane.get()).startsWith("bikesvc0");
+	}
+
+	private static void seeTheRunsOfTheTask(RunningDemo demo, InstalledCommand roster) {
+		SOON.untilAsserted(
+				() -> assertThat(roster.output("tasks")).containsPattern("Stocktaking.countBikes +bikesvc .* succeeded"));
+		List<String> instances = List.of(demo.uri("demo-bikesvc", 0, "").getAuthority(),
+				demo.uri("demo-bikesvc", 1, "").getAuthority());
+		SOON.untilAsserted(() -> assertThat(roster.output("tasks", "Stocktaking.countBikes"))
+			.containsPattern("(" + String.join("|", instances) + ") +succeeded"));
 	}
 
 	private static void awaitInstances(RunningDemo demo, int expected) {

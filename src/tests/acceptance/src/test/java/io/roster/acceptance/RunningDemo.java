@@ -10,6 +10,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -38,13 +39,21 @@ public final class RunningDemo implements AutoCloseable {
 	}
 
 	/**
-	 * Starts it, and waits until it says that it is ready.
+	 * Starts it, and waits until it says that it is ready. Its scheduled task is switched
+	 * off, so that a test finds only its own locks.
 	 * @param folder where its data and logs go
 	 * @param options more options of the demo
 	 * @return the running demo
 	 */
 	public static RunningDemo start(Path folder, String... options) {
-		RunningDemo demo = launch(folder, options);
+		RunningDemo demo = launch(folder, Map.of("STOCKTAKING_CRON", "-"), options);
+		demo.awaitReady();
+		return demo;
+	}
+
+	/** Starts it as a user does, and waits until it says that it is ready. */
+	static RunningDemo startWithTask(Path folder) {
+		RunningDemo demo = launch(folder);
 		demo.awaitReady();
 		return demo;
 	}
@@ -56,11 +65,16 @@ public final class RunningDemo implements AutoCloseable {
 	 * @return the demo
 	 */
 	static RunningDemo launch(Path folder, String... options) {
+		return launch(folder, Map.of(), options);
+	}
+
+	private static RunningDemo launch(Path folder, Map<String, String> environment, String... options) {
 		Path output = folder.resolve("output.txt");
 		List<String> command = new ArrayList<>(
 				List.of(Java.executable(), "-jar", jar(), "--dir", folder.resolve("demo").toString(), "--free-ports"));
 		command.addAll(List.of(options));
 		ProcessBuilder process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+		process.environment().putAll(environment);
 		// No request is lost because the machine stalls.
 		process.environment().put("SPRING_HTTP_CLIENTS_CONNECTTIMEOUT", "50s");
 		process.environment().put("SPRING_HTTP_CLIENTS_READTIMEOUT", "50s");
