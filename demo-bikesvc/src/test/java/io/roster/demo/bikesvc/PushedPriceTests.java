@@ -32,7 +32,8 @@ class PushedPriceTests {
 			// It starts although there is no ensemble, with its own price.
 			try (OneLock lock = new OneLock();
 					ConfigurableApplicationContext application = SpringApplication.run(BikesvcApplication.class,
-							"--server.port=0", "--stocktaking.cron=-", "--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
+							"--server.port=0", "--stocktaking.cron=-",
+							"--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
 							"--spring.cloud.zookeeper.connection-timeout=500ms",
 							"--roster.discovery.startup-wait=100ms", "--roster.locks.client.urls=" + lock.url())) {
 				assertThat(price(application)).isEqualTo("2.50");

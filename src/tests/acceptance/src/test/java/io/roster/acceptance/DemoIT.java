@@ -224,8 +224,8 @@ class DemoIT {
 	}
 
 	private static void seeTheRunsOfTheTask(RunningDemo demo, InstalledCommand roster) {
-		SOON.untilAsserted(
-				() -> assertThat(roster.output("tasks")).containsPattern("Stocktaking.countBikes +bikesvc .* succeeded"));
+		SOON.untilAsserted(() -> assertThat(roster.output("tasks"))
+			.containsPattern("Stocktaking.countBikes +bikesvc .* succeeded"));
 		List<String> instances = List.of(demo.uri("demo-bikesvc", 0, "").getAuthority(),
 				demo.uri("demo-bikesvc", 1, "").getAuthority());
 		SOON.untilAsserted(() -> assertThat(roster.output("tasks", "Stocktaking.countBikes"))

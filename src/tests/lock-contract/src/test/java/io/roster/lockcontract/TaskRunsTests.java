@@ -186,7 +186,8 @@ class TaskRunsTests {
 
 			for (String task : List.of("Impatient.run", "Gated.run")) {
 				JsonNode skip = Conditions.await("a skip of " + task)
-					.until(() -> task(task).path("lastRun"), (run) -> run.path("holder").asString("").equals("importer"));
+					.until(() -> task(task).path("lastRun"),
+							(run) -> run.path("holder").asString("").equals("importer"));
 				assertThat(skip.path("result").asString()).isEqualTo("SKIPPED");
 				assertThat(skip.path("reason").asString()).isEqualTo("BUSY");
 			}
@@ -233,8 +234,8 @@ class TaskRunsTests {
 	@Test
 	void theRunOfAKilledProcessIsLost() {
 		try (RunningApplication process = RunningApplication.launchClass("billing",
-				System.getProperty("java.class.path"), RecordedTasks.class, folder, "lock-service=" + lockService.uri(""),
-				"name=" + this.name)) {
+				System.getProperty("java.class.path"), RecordedTasks.class, folder,
+				"lock-service=" + lockService.uri(""), "name=" + this.name)) {
 			JsonNode running = awaitResults("Gated.run", "RUNNING");
 
 			process.kill();

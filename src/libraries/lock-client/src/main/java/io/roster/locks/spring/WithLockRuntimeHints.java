@@ -10,8 +10,8 @@ import org.springframework.aot.hint.RuntimeHintsRegistrar;
 
 /**
  * Registers the reflection hints that {@link WithLock} needs to detect transactions,
- * persistence libraries, the fencing guard and discovery in a native image. Without these hints, the
- * libraries would be treated as absent.
+ * persistence libraries, the fencing guard and discovery in a native image. Without these
+ * hints, the libraries would be treated as absent.
  */
 final class WithLockRuntimeHints implements RuntimeHintsRegistrar {
 
@@ -26,7 +26,8 @@ final class WithLockRuntimeHints implements RuntimeHintsRegistrar {
 		for (String type : OPTIONAL_TYPES) {
 			hints.reflection().registerTypeIfPresent(classLoader, type);
 		}
-		hints.reflection().registerTypeIfPresent(classLoader, InstanceLookup.SOURCE_TYPE, MemberCategory.INVOKE_PUBLIC_METHODS);
+		hints.reflection()
+			.registerTypeIfPresent(classLoader, InstanceLookup.SOURCE_TYPE, MemberCategory.INVOKE_PUBLIC_METHODS);
 	}
 
 }

@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * @param nextStart returns the time at which the task is due again, if a run ends at the
  * given time, or {@code null} if it is never due again
  */
-record DueTime(Instant instant, @Nullable Instant next, Duration rate, Instant waitUntil, Function<Instant, @Nullable Instant> nextStart) {
+record DueTime(Instant instant, @Nullable Instant next, Duration rate, Instant waitUntil,
+		Function<Instant, @Nullable Instant> nextStart) {
 
 	/**
 	 * The maximum delay with which the lock service expires a lease.

@@ -61,7 +61,8 @@ final class DueTimeScheduler implements TaskScheduler {
 			if (due != null) {
 				Instant next = nextExecution(trigger, due, due);
 				Instant waitUntil = Objects.requireNonNullElse(next, due.plus(TaskClaims.RETENTION));
-				dueTimes.add(new DueTime(due, next, Duration.ZERO, waitUntil, (end) -> nextExecution(trigger, due, end)));
+				dueTimes
+					.add(new DueTime(due, next, Duration.ZERO, waitUntil, (end) -> nextExecution(trigger, due, end)));
 			}
 			return due;
 		});
