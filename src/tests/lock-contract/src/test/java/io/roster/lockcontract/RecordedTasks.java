@@ -3,6 +3,7 @@ package io.roster.lockcontract;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -38,7 +39,7 @@ final class RecordedTasks {
 	 */
 	public static void main(String[] args) {
 		SimpleCommandLinePropertySource options = new SimpleCommandLinePropertySource(args);
-		String name = options.getProperty("name");
+		String name = Objects.requireNonNull(options.getProperty("name"));
 		URI lockService = URI.create(options.getProperty("lock-service"));
 		Application.start(new Settings(name, lockService, "", Path.of(""), new Credentials()), List.of(Gated.class),
 				"spring.application.name=" + name);
@@ -181,7 +182,7 @@ final class RecordedTasks {
 		}
 
 		@Scheduled(fixedRateString = "${rate:1h}")
-		@WithLock("${lock}")
+		@WithLock(value = "${lock}", maxHold = "${max-hold:1h}")
 		void run() {
 			this.work.run(() -> true);
 		}

@@ -232,6 +232,15 @@ class TaskRunsTests {
 	}
 
 	@Test
+	void aRunThatHangsBeyondItsLongestHoldIsLost() {
+		ConfigurableApplicationContext application = start(List.of(Gated.class), "max-hold=3s");
+
+		awaitResults("Gated.run", "LOST");
+
+		assertThat(application.getBean(Work.class).isRunning()).isTrue();
+	}
+
+	@Test
 	void theRunOfAKilledProcessIsLost() {
 		try (RunningApplication process = RunningApplication.launchClass("billing",
 				System.getProperty("java.class.path"), RecordedTasks.class, folder,

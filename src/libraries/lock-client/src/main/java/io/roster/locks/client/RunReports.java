@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 import io.roster.locks.client.thread.Timeouts;
@@ -109,8 +108,8 @@ final class RunReports {
 		List<String> batch = takeBatch();
 		int attempt = this.failures;
 		// The token supplier may block, and the senders are needed for renewals.
-		var _ = CompletableFuture.supplyAsync(() -> send(batch, attempt), this.client.workers())
-			.thenCompose(Function.identity())
+		var _ = CompletableFuture.completedFuture(batch)
+			.thenComposeAsync((runs) -> send(runs, attempt), this.client.workers())
 			.whenComplete((response, failure) -> onResponse(batch, response, failure));
 	}
 
@@ -140,14 +139,14 @@ final class RunReports {
 			backOff();
 			return;
 		}
-		if (response.status() == NOT_FOUND) {
-			// The lock service of roster-test, or of an earlier release, keeps no runs.
-			backOff();
-			return;
-		}
-		if (response.status() != STORED && !this.hasWarned) {
-			this.hasWarned = true;
-			log.warn("Runs of scheduled tasks are not recorded: {}", response.toException().getMessage());
+		if (response.status() != STORED) {
+			warnOnce(response);
+			// At its limit of tasks, the lock service still stores the runs of known
+			// tasks.
+			if (!response.hasProblemType(ServiceResponse.TOO_MANY_TASKS)) {
+				backOff();
+				return;
+			}
 		}
 		this.failures = 0;
 		if (this.client.isClosed() || this.queue.size() >= BATCH_SIZE) {
@@ -155,6 +154,16 @@ final class RunReports {
 		}
 		else {
 			pause(GATHERING_PAUSE);
+		}
+	}
+
+	private void warnOnce(ServiceResponse refusal) {
+		// The lock service of roster-test, or of an earlier release, keeps no runs.
+		// With access rules, it forbids a client the unknown path.
+		boolean isUnknownPath = refusal.status() == NOT_FOUND || refusal.status() == ServiceResponse.FORBIDDEN;
+		if (!isUnknownPath && !this.hasWarned) {
+			this.hasWarned = true;
+			log.warn("Runs of scheduled tasks are not recorded: {}", refusal.toException().getMessage());
 		}
 	}
 

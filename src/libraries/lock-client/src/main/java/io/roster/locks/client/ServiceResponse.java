@@ -49,14 +49,16 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 
 	static final String REVOKED = "lease-revoked";
 
+	static final String TOO_MANY_TASKS = "too-many-tasks";
+
 	private static final String DEADLOCK = "deadlock";
 
 	/**
 	 * The problem types of 429 responses that are not worth retrying, because every
 	 * replica would return them for a long time.
 	 */
-	private static final Set<String> CAPACITY_PROBLEMS = Set.of("too-many-locks", "too-many-own-locks",
-			"too-many-tasks", "quota-exceeded");
+	private static final Set<String> CAPACITY_PROBLEMS = Set.of("too-many-locks", "too-many-own-locks", TOO_MANY_TASKS,
+			"quota-exceeded");
 
 	ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 		this(status, body, sentAt, retryAfter, "");
