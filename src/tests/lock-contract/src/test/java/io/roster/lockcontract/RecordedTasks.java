@@ -62,14 +62,14 @@ final class RecordedTasks {
 
 		@Scheduled(initialDelay = 0)
 		@WithLock("${lock}-3")
-		CompletableFuture<Void> futureSucceeds() {
+		Future<Void> futureSucceeds() {
 			return CompletableFuture.runAsync(() -> {
 			});
 		}
 
 		@Scheduled(initialDelay = 0)
 		@WithLock("${lock}-4")
-		CompletableFuture<Void> futureFails() {
+		Future<Void> futureFails() {
 			return CompletableFuture.runAsync(() -> {
 				throw new ArithmeticException(SECRET);
 			});
