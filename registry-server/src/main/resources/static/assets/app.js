@@ -17,6 +17,7 @@ import * as overview from './overview/overview.js';
 import * as services from './services/services.js';
 import * as hosts from './services/hosts.js';
 import * as locks from './locks/locks.js';
+import * as tasks from './tasks/tasks.js';
 import * as config from './config/config.js';
 import * as ensemble from './ensemble/ensemble.js';
 import * as tree from './tree/tree.js';
@@ -42,6 +43,7 @@ addMessages({
     'view.services': 'Services',
     'view.hosts': 'Hosts',
     'view.locks': 'Locks',
+    'view.tasks': 'Tasks',
     'view.ensemble': 'Ensemble',
     'view.tree': 'Tree',
     'view.config': 'Configuration',
@@ -65,6 +67,7 @@ addMessages({
     'view.services': '服务',
     'view.hosts': '主机',
     'view.locks': '锁',
+    'view.tasks': '任务',
     'view.ensemble': '集群',
     'view.tree': '节点树',
     'view.config': '配置',
@@ -78,7 +81,7 @@ addMessages({
 // - leave() is called when the user leaves the view or is signed out.
 // - paged is true if each path is a separate page, which opens scrolled to the top.
 // - title(route) returns the subject of the page. The default is the last part of the path.
-const views = { overview, services, hosts, locks, config, ensemble, tree, audit };
+const views = { overview, services, hosts, locks, tasks, config, ensemble, tree, audit };
 
 const viewOf = ({ view }) => (Object.hasOwn(views, view) ? views[view] : undefined);
 

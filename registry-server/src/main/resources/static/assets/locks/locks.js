@@ -20,7 +20,7 @@ import {
   searchOwners,
 } from './owners.js';
 import { renderQueueCard, renderWaitersCard } from './queue.js';
-import { renderClaimsCard, renderTasksCard } from './tasks.js';
+import { renderClaimsCard, renderTasksCard } from './claims.js';
 import { renderWaitBar } from './wait.js';
 import './messages.js';
 
@@ -203,10 +203,12 @@ function findMatches(searchText) {
   );
 }
 
-function renderTasks(searchText) {
+/** Returns the locks in the stream that store the claims of a task. */
+export const listedClaims = () => [...locks.values()].filter(({ task }) => task);
+
+function renderFoundClaims(searchText) {
   const found = findMatches(searchText).filter(({ task }) => task);
-  const count = searchText ? foundTaskCount() : taskCount();
-  return renderTasksCard(found, count);
+  return renderTasksCard(found, foundTaskCount(), t('tasks.title'));
 }
 
 function renderLockList(searchText) {
@@ -353,8 +355,8 @@ export function view(route) {
     return renderLockPage(selectedLockName());
   }
   const above = q ? nothing : [deadlocks.map(renderDeadlock), renderBlockedLocks()];
-  const below = q ? deadlocks.map(renderDeadlock) : nothing;
-  return html`${heading}${above}${renderLockList(q)}${renderTasks(q)}${below}`;
+  const below = q ? [renderFoundClaims(q), deadlocks.map(renderDeadlock)] : nothing;
+  return html`${heading}${above}${renderLockList(q)}${below}`;
 }
 
 /** Says why the lock service is not available. */

@@ -74,7 +74,7 @@ addMessages({
     'cancel.title': 'Remove {owner} from the queue of {name}?',
     'cancel.text': '{owner} stops waiting, and does not get the lock. The waiters behind it move ' +
       'up.',
-    'tasks.title': 'Scheduled tasks',
+    'tasks.title': 'Claims of scheduled tasks',
     'tasks.kind': 'scheduled task',
     'tasks.name': 'Task',
     'tasks.application': 'Claimed by {application}',
@@ -170,7 +170,7 @@ addMessages({
     'cancel.old': '未移除任何内容。服务器版本过旧，无法确保只移除等待者。请在所有服务器升级后重试。',
     'cancel.title': '将 {owner} 移出 {name} 的队列？',
     'cancel.text': '{owner} 将停止等待，且不会获得锁；后面的等待者依次前移。',
-    'tasks.title': '定时任务',
+    'tasks.title': '定时任务的认领记录',
     'tasks.kind': '定时任务',
     'tasks.name': '任务',
     'tasks.application': '由 {application} 认领',

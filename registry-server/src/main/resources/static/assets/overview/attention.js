@@ -42,6 +42,17 @@ addMessages({
     'attention.locks': '{count} locks',
     'attention.deadlock': 'Deadlock: {name} wait for each other.',
     'attention.deadlock.many': '{count} deadlocks:',
+    'attention.task-failed': 'The task {name} {outcome} in its run of {at}, on {instance}.',
+    'attention.task-failed.many': '{count} more tasks have failed:',
+    'attention.task-overdue': 'The task {name} was due at {at}, and no instance has started it.',
+    'attention.task-overdue.many': '{count} tasks were due, and no instance has started them:',
+    'attention.task-long': 'The task {name} has been running since {at}, and its next due time ' +
+      'has passed.',
+    'attention.task-long.many': '{count} tasks still run, and their next due time has passed:',
+    'attention.task': '{name} of {application}',
+    'attention.task.threw': 'has failed with {exception}',
+    'attention.task.failed': 'has failed',
+    'attention.task.lost': 'has lost its lease',
     'attention.more': 'and {count} more',
     'attention.refused': '{name} is refused by {instances} {instances|instance|instances}: ' +
       '{reason}',
@@ -94,6 +105,16 @@ addMessages({
     'attention.locks': '{count} 把锁',
     'attention.deadlock': '死锁：{name} 互相等待。',
     'attention.deadlock.many': '{count} 个死锁：',
+    'attention.task-failed': '任务 {name} 于 {at} 在 {instance} 上执行时{outcome}。',
+    'attention.task-failed.many': '另有 {count} 个任务执行失败：',
+    'attention.task-overdue': '任务 {name} 应于 {at} 执行，但没有实例启动它。',
+    'attention.task-overdue.many': '{count} 个任务已到计划时间，但没有实例启动：',
+    'attention.task-long': '任务 {name} 自 {at} 起一直在执行，下次计划时间已过。',
+    'attention.task-long.many': '{count} 个任务仍在执行，且下次计划时间已过：',
+    'attention.task': '{name}（{application}）',
+    'attention.task.threw': '失败（{exception}）',
+    'attention.task.failed': '失败',
+    'attention.task.lost': '丢失了租约',
     'attention.more': '另有 {count} 个',
     'attention.refused': '{name} 被 {instances} 个实例拒绝：{reason}',
     'attention.refused.many': '实例拒绝了 {count} 项配置变更：',
@@ -186,6 +207,9 @@ const KINDS = {
     values: ({ owners }) => ({ name: owners.join(t('list.and')), href: link('locks') }),
   },
   wait: { view: 'locks', values: describeWait, apart: true },
+  'task-failed': { view: 'tasks', values: describeFailedTask, apart: true },
+  'task-overdue': { view: 'tasks', values: describeTask },
+  'task-long': { view: 'tasks', values: describeTask },
   limit: {
     manualPage: 'reference/capacity.md#limits-that-come-suddenly',
     values: ({ usage }) => ({ text: describeLimit(usage) }),
@@ -325,6 +349,19 @@ function describeWait({ name, locks, span }) {
     note: (count > 1 ? t('attention.locks', { count }) : lock) + t('list.and') + span,
     href: count > 1 ? link('locks', [], name ? { q: name } : {}) : link('locks', [lock]),
   };
+}
+
+function describeTask({ id, name, application, at }) {
+  return {
+    name: application ? t('attention.task', { name, application }) : name,
+    at: at ?? '?',
+    href: link('tasks', [id]),
+  };
+}
+
+function describeFailedTask(finding) {
+  const failed = t(finding.exception ? 'attention.task.threw' : 'attention.task.failed', finding);
+  return { ...describeTask(finding), outcome: finding.lost ? t('attention.task.lost') : failed };
 }
 
 function describeMissed({ application: { instanceCount: count, instances, keyCount, keys } }) {

@@ -34,6 +34,7 @@ import { parseConfigName } from '../config/application-card.js';
 import { loadStepActivity } from '../config/step-activity.js';
 import * as config from '../config/service-config.js';
 import * as locks from '../locks/service-locks.js';
+import * as tasks from '../tasks/service-tasks.js';
 import '../shared/service-messages.js';
 
 addMessages({
@@ -42,6 +43,7 @@ addMessages({
     'tab.calls': 'Calls',
     'tab.config': 'Configuration',
     'tab.locks': 'Locks',
+    'tab.tasks': 'Tasks',
     'tab.events': 'Events',
     'tab.attention': 'needs attention',
   },
@@ -50,6 +52,7 @@ addMessages({
     'tab.calls': '调用',
     'tab.config': '配置',
     'tab.locks': '锁',
+    'tab.tasks': '任务',
     'tab.events': '事件',
     'tab.attention': '需要关注',
   },
@@ -66,6 +69,7 @@ const TABS = [
   { id: 'calls', summarize: summarizeServiceCalls, render: renderServiceCalls },
   { id: 'config', summarize: config.summarize, render: config.render },
   { id: 'locks', summarize: locks.summarize, render: locks.render },
+  { id: 'tasks', summarize: tasks.summarize, render: tasks.render },
   { id: 'events', summarize: summarizeEvents, render: renderEvents },
 ];
 
@@ -83,9 +87,11 @@ export function enter({ parts: [name, place], query }) {
   if (place) {
     config.leave();
     locks.leave();
+    tasks.leave();
   } else {
     config.enter(name, query, tabOf(query).id === 'config');
     locks.enter(withoutLane(name));
+    tasks.enter(withoutLane(name), tabOf(query).id === 'tasks');
   }
 }
 
@@ -93,6 +99,7 @@ export function leave() {
   openName = null;
   config.leave();
   locks.leave();
+  tasks.leave();
 }
 
 export function onEvent(event, data) {

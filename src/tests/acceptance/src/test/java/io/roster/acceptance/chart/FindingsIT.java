@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -183,6 +184,22 @@ class FindingsIT {
 		finally {
 			this.scene.report("billing", 8020);
 		}
+	}
+
+	@Test
+	@Order(6)
+	void aTaskHasFailedUntilItsNextSuccess() throws Exception {
+		DemoLocks client = new DemoLocks(this.locks.uri(""));
+		client.report("Shop.mail", "FAILED", Instant.now().minusSeconds(1), 40);
+		try {
+			awaitMetric("roster_tasks_failed", (count) -> count > 0);
+			assertRow("task-failed", "The task Shop.mail of bikesvc has failed …127.0.0.1:8081.");
+		}
+		finally {
+			client.report("Shop.mail", "SUCCEEDED", Instant.now(), 40);
+		}
+		awaitMetric("roster_tasks_failed", (count) -> count == 0);
+		this.operator.assertOverview(List.of(Operator.CALM));
 	}
 
 	/** Runs last, because the lock service stays away. */

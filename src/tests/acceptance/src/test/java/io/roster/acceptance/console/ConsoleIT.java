@@ -436,7 +436,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			console.go("overview");
 			console.signIn(KEY);
 			Locator header = console.page().locator("header");
-			assertThat(header.locator("nav a")).hasCount(8);
+			assertThat(header.locator("nav a")).hasCount(9);
 			for (Locator link : header.locator("nav a").all()) {
 				console.button("Menu").click();
 				assertThat(console.width()).isLessThanOrEqualTo(PHONE);

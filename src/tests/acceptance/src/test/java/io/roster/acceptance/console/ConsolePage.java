@@ -85,12 +85,12 @@ public final class ConsolePage implements AutoCloseable {
 	 * @return their addresses
 	 */
 	List<String> views() {
-		return Stream
-			.concat(sections().stream(),
-					Stream.of("services/bikesvc", "services/bikesvc?tab=calls", "services/bikesvc?tab=config",
-							"services/bikesvc?tab=locks", "services/bikesvc?tab=events", "services?q=127.0.0",
-							"hosts/127.0.0.1", "locks/" + QUEUE, "ensemble/elections", "ensemble/simulator",
-							"ensemble/configuration", "tree/servers/bikesvc0000000000", "config/bikesvc/ride.price"))
+		return Stream.concat(sections().stream(),
+				Stream.of("services/bikesvc", "services/bikesvc?tab=calls", "services/bikesvc?tab=config",
+						"services/bikesvc?tab=locks", "services/bikesvc?tab=tasks", "services/bikesvc?tab=events",
+						"services?q=127.0.0", "hosts/127.0.0.1", "locks/" + QUEUE, "ensemble/elections",
+						"ensemble/simulator", "ensemble/configuration", "tree/servers/bikesvc0000000000",
+						"config/bikesvc/ride.price"))
 			.toList();
 	}
 

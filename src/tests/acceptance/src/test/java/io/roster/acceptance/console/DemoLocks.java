@@ -1,6 +1,7 @@
 package io.roster.acceptance.console;
 
 import java.net.URI;
+import java.time.Instant;
 import java.util.UUID;
 
 import io.roster.acceptance.Http;
@@ -50,6 +51,21 @@ public final class DemoLocks {
 		Http.Answer answer = Http.put(lease, "{\"owner\":\"" + due + "\",\"ttl\":\"1h\",\"mode\":\"SHARED\","
 				+ "\"metadata\":{\"roster.application\":\"<i>shop</i>\"}}");
 		assertThat(answer.status()).as(answer.body()).isEqualTo(200);
+	}
+
+	/** Reports a run by an instance of bikesvc. The name of the task is also its id. */
+	public void report(String task, String result, Instant start, long durationMs) {
+		String cause = switch (result) {
+			case "FAILED" -> ",\"exception\":\"java.io.IOException\"";
+			case "SKIPPED" -> ",\"reason\":\"BUSY\",\"holder\":\"<i>ann</i>\"";
+			default -> "";
+		};
+		Http.Answer answer = Http.post(this.service.resolve("/api/v1/task-runs"), """
+				{"runs":[{"task":"%1$s","name":"%1$s","id":"%2$s","result":"%3$s","due":"%4$s","start":"%4$s",
+				"durationMs":%5$d,"application":"bikesvc","owner":"bikesvc@one","service":"bikesvc",
+				"endpoint":"127.0.0.1:8081"%6$s}]}""".formatted(task, UUID.randomUUID(), result, start, durationMs,
+				cause));
+		assertThat(answer.status()).as(answer.body()).isEqualTo(204);
 	}
 
 	/** Gives a lock back, or a place up. */

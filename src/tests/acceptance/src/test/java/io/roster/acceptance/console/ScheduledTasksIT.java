@@ -2,6 +2,8 @@ package io.roster.acceptance.console;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 
@@ -18,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The claims of scheduled tasks in the command and in the console. */
+/** The claims and the runs of scheduled tasks in the command and in the console. */
 @Tag("console")
 class ScheduledTasksIT {
 
@@ -48,16 +50,30 @@ class ScheduledTasksIT {
 			try (ConsolePage console = ConsolePage.open(chromium.browser(), uri)) {
 				checkConsole(console, locks);
 			}
-			checkCommand(new InstalledCommand(this.folder, uri));
+			InstalledCommand command = new InstalledCommand(this.folder, uri);
+			checkCommand(command);
+
+			locks.claim(MAIL, DUE);
+			locks.report("Shop.mail", "SUCCEEDED", Instant.now().minusSeconds(30), 2000);
+			locks.report("Shop.mail", "FAILED", Instant.now().minusSeconds(20), 120);
+			locks.report("Shop.mail", "SKIPPED", Instant.now().minusSeconds(10), 0);
+			try (ConsolePage console = ConsolePage.open(chromium.browser(), uri,
+					new ConsolePage.Look("en", ColorScheme.DARK, 360))) {
+				checkRuns(console, command);
+				checkForgetting(console, locks);
+			}
+			locks.report("Shop.mail", "LOST", Instant.now(), 0);
+			assertThat(command.output("tasks", "forget", "Shop.mail")).contains("Forgot the task Shop.mail");
+			assertThat(command.run("status").output()).contains("All is well.");
 		}
 	}
 
 	private static void checkLayout(Browser browser, URI server) {
-		Map.of(new ConsolePage.Look("en", ColorScheme.LIGHT, 1280), "Scheduled tasks",
-				new ConsolePage.Look("zh", ColorScheme.DARK, 360), "定时任务")
+		Map.of(new ConsolePage.Look("en", ColorScheme.LIGHT, 1280), "Tasks without recorded runs",
+				new ConsolePage.Look("zh", ColorScheme.DARK, 360), "没有执行记录的任务")
 			.forEach((look, title) -> {
 				try (ConsolePage console = ConsolePage.open(browser, server, look)) {
-					console.show("locks");
+					console.show("tasks");
 					assertThat(console.main().locator(".tasks h2")).hasText(title);
 					assertThat(console.width()).isLessThanOrEqualTo(look.width());
 					assertThat(console.findings()).isEmpty();
@@ -75,6 +91,7 @@ class ScheduledTasksIT {
 		console.show("locks");
 		assertThat(console.text("1 lock in use")).isVisible();
 		assertThat(console.row("task:import:20260131")).containsText("ann");
+		console.show("tasks");
 		assertThat(console.row("Shop.mail")).containsText("Claimed by <i>shop</i>");
 		Locator due = console.row("Shop.mail").locator("time");
 		assertThat(due).hasAttribute("datetime", DUE);
@@ -95,6 +112,43 @@ class ScheduledTasksIT {
 		console.show("locks/task:import:20260131");
 		assertThat(console.button("Take away now")).isVisible();
 		assertThat(console.text("Nobody waits.")).isVisible();
+	}
+
+	private static void checkRuns(ConsolePage console, InstalledCommand command) throws Exception {
+		console.show("overview");
+		console.text("Show task").click();
+		assertThat(console.main().locator("h1")).hasText("Shop.mail");
+		for (String view : List.of("tasks", "services/bikesvc?tab=tasks", "tasks/Shop.mail")) {
+			console.show(view);
+			assertThat(console.main().locator("svg.runs rect")).hasCount(3);
+			assertThat(console.text("No success since a failed run")).isVisible();
+			assertThat(console.width()).isLessThanOrEqualTo(360);
+			assertThat(console.findings()).isEmpty();
+		}
+		assertThat(console.row("skipped")).containsText("The lock was held by <i>ann</i>.");
+		assertThat(console.row("java.io.IOException").locator("a")).hasAttribute("href",
+				"#/services/bikesvc/127.0.0.1%3A8081");
+		console.text("Claimed runs").click();
+		assertThat(console.button("Remove claim")).isVisible();
+
+		assertThat(command.output("tasks")).containsSubsequence("Shop.mail", "bikesvc", "skipped, failed");
+		assertThat(command.output("tasks", "Shop.mail")).containsSubsequence("skipped: the lock was held by", "120ms",
+				"127.0.0.1:8081", "failed: java.io.IOException", "succeeded");
+		assertThat(command.run("status").output())
+			.contains("2 scheduled tasks", "Shop.mail of bikesvc: skipped", "The task Shop.mail of bikesvc has failed")
+			.doesNotContain("Shop.mail: last due", "All is well.");
+	}
+
+	private static void checkForgetting(ConsolePage console, DemoLocks locks) {
+		console.show("tasks/Shop.mail");
+		console.button("Forget task").click();
+		assertThat(console.dialog()).containsText("Last run: skipped");
+		locks.report("Shop.mail", "SUCCEEDED", Instant.now(), 50);
+		console.dialog().locator("button.danger").click();
+		assertThat(console.dialog()).containsText("the state has changed");
+		assertThat(console.dialog()).containsText("Last run: succeeded");
+		console.agree("Forget task");
+		assertThat(console.text("No run is recorded.")).isVisible();
 	}
 
 	private static void checkCommand(InstalledCommand command) throws Exception {

@@ -2,6 +2,7 @@ package io.roster.acceptance.console;
 
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,8 +36,9 @@ class ScriptErrorsIT {
 			new View("ensemble", ".member"), new View("ensemble/elections", "h1"),
 			new View("ensemble/simulator", ".verdict"), new View("ensemble/configuration", ":text('tickTime')"),
 			new View("tree", "[role=treeitem]"), new View("tree/servers", ":text('numChildren')"),
-			new View("audit", "tbody tr"), new View("hosts", ".host-table"),
-			new View("hosts/127.0.0.1", "tr[data-instance]"));
+			new View("tasks", "svg.runs"), new View("tasks/Shop.mail", "svg.runs"),
+			new View("services/bikesvc?tab=tasks", "svg.runs"), new View("audit", "tbody tr"),
+			new View("hosts", ".host-table"), new View("hosts/127.0.0.1", "tr[data-instance]"));
 
 	private final List<String> errors = new ArrayList<>();
 
@@ -71,6 +73,7 @@ class ScriptErrorsIT {
 		Awaitility.await()
 			.atMost(BOUND)
 			.untilAsserted(() -> new DemoLocks(scene.uri("/")).queue(ConsolePage.QUEUE, "billing-1"));
+		new DemoLocks(scene.uri("/")).report("Shop.mail", "FAILED", Instant.now(), 40);
 		Http.Answer written = Http.put(scene.uri("/api/v1/config/bikesvc/ride.price"), "{\"value\":\"2.75\"}");
 		assertThat(written.status()).as(written.body()).isIn(200, 201);
 	}

@@ -65,8 +65,8 @@ class ServiceTabsIT {
 	@Test
 	void eachTabHasItsOwnUrlAndACountOrAMark() {
 		try (ConsolePage console = open("services/bikesvc")) {
-			assertThat(console.main().locator("nav.tabs a"))
-				.containsText(new String[] { "Instances 3", "Calls 3", "Configuration 0", "Locks 0", "Events 3" });
+			assertThat(console.main().locator("nav.tabs a")).containsText(
+					new String[] { "Instances 3", "Calls 3", "Configuration 0", "Locks 0", "Tasks 0", "Events 3" });
 			assertThat(console.tab("Instances")).containsText("needs attention");
 			assertThat(console.tab("Calls")).containsText("needs attention");
 			assertThat(console.tab("Configuration")).not().containsText("needs attention");

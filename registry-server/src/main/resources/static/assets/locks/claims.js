@@ -1,5 +1,5 @@
-// Scheduled tasks. The lock service stores their claims as shared leases, with the due time as the
-// owner.
+// The claims of scheduled tasks. The lock service stores them as shared leases, with the due time as
+// the owner.
 
 import { html, nothing, repeat } from '../lib.js';
 import { formatFullTime, t } from '../i18n.js';
@@ -33,11 +33,11 @@ function renderRow({ name, task, application }) {
 }
 
 /**
- * Renders the list of tasks.
+ * Renders a list of tasks with their last claims.
  * @param tasks the locks that store claims
  * @param count the total number of tasks, including those that a long list omits
  */
-export function renderTasksCard(tasks, count) {
+export function renderTasksCard(tasks, count, title) {
   if (tasks.length === 0 && count === 0) {
     return nothing;
   }
@@ -54,7 +54,7 @@ export function renderTasksCard(tasks, count) {
     </tbody>
   </table>`;
   return html`<section class="card tasks" aria-labelledby="tasks">
-    <h2 id="tasks">${t('tasks.title')}</h2>
+    <h2 id="tasks">${title}</h2>
     ${renderPartialNote(tasks, count)} ${tasks.length > 0 ? table : nothing}
   </section>`;
 }
