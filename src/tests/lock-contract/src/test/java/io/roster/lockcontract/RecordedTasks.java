@@ -60,16 +60,17 @@ final class RecordedTasks {
 			throw new ArithmeticException(SECRET);
 		}
 
+		/** Beside Reactor, Spring refuses a task that declares a CompletableFuture. */
 		@Scheduled(initialDelay = 0)
 		@WithLock("${lock}-3")
-		Future<Void> futureSucceeds() {
+		Object futureSucceeds() {
 			return CompletableFuture.runAsync(() -> {
 			});
 		}
 
 		@Scheduled(initialDelay = 0)
 		@WithLock("${lock}-4")
-		Future<Void> futureFails() {
+		Object futureFails() {
 			return CompletableFuture.runAsync(() -> {
 				throw new ArithmeticException(SECRET);
 			});
