@@ -131,7 +131,7 @@ final class RunStore implements AutoCloseable {
 				unchanged.add(node.name());
 			}
 			else {
-				changes.add(Op.delete(node.path(), Znodes.ANY_VERSION));
+				changes.addAll(deleteTree(snapshot, node.path()));
 			}
 		}
 		merged.forEach((id, run) -> {
@@ -153,13 +153,16 @@ final class RunStore implements AutoCloseable {
 	 */
 	void deleteIf(String task, Predicate<Map<String, TaskRun>> condition) {
 		commit((snapshot, _) -> {
-			List<Op> changes = new ArrayList<>();
-			if (condition.test(runsOf(snapshot, task)) && snapshot.node(path(task)).isPresent()) {
-				snapshot.children(path(task)).forEach((run) -> changes.add(Op.delete(run.path(), Znodes.ANY_VERSION)));
-				changes.add(Op.delete(path(task), Znodes.ANY_VERSION));
-			}
-			return changes;
+			boolean deletes = condition.test(runsOf(snapshot, task)) && snapshot.node(path(task)).isPresent();
+			return deletes ? deleteTree(snapshot, path(task)) : List.of();
 		});
+	}
+
+	private static List<Op> deleteTree(Snapshot snapshot, String path) {
+		List<Op> deletes = new ArrayList<>();
+		snapshot.children(path).forEach((child) -> deletes.addAll(deleteTree(snapshot, child.path())));
+		deletes.add(Op.delete(path, Znodes.ANY_VERSION));
+		return deletes;
 	}
 
 	/** Waits until the mirror has all that other replicas have written so far. */

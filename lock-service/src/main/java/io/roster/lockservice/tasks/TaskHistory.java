@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class TaskHistory {
 
-	static final int KEPT_RUNS = 20;
+	private static final int KEPT_RUNS = 20;
 
 	/** Longer than any month, for a monthly task whose next due time is unknown. */
-	static final Duration RETENTION = Duration.ofDays(40);
+	private static final Duration RETENTION = Duration.ofDays(40);
 
 	private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
 

@@ -10,6 +10,7 @@ import io.roster.locks.ClaimedTask;
 import io.roster.locks.Lease;
 import io.roster.locks.LockEvent;
 import io.roster.locks.RenewResult;
+import io.roster.locks.RunLease;
 import io.roster.locks.lease.LeaseProtocol.Step;
 import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.QueueNode;
@@ -51,7 +52,7 @@ public final class LeaseEvents {
 		boolean waits = queue != null && queue.line().containsKey(node.name()) && !queue.holds(node.name());
 		Long heldSince = waits ? null : node.heldSince();
 		if (end.request().isForced) {
-			return forEndedNode(node, LockEvent.Cause.FORCED, heldSince, end.request(), now, revision);
+			return forEndedNode(node, LockEvent.Cause.FORCED, heldSince, end.request(), queues, now, revision);
 		}
 		return new LockEvent.Revoked(node.lock(), node.name().text(), String.valueOf(node.lease()), node.owner(),
 				node.principal(), end.request().reason, end.request().operator);
@@ -180,14 +181,14 @@ public final class LeaseEvents {
 	 * {@code null} if no operator ended the node
 	 */
 	static LockEvent.Ended forEndedNode(QueueNode node, LockEvent.Cause cause, @Nullable Long heldSince,
-			PendingRequest.@Nullable End operatorRequest, long now, long revision) {
+			PendingRequest.@Nullable End operatorRequest, Queues queues, long now, long revision) {
 		String leaseId = Objects.toString(node.lease(), null);
 		Duration heldFor = (heldSince != null) ? Duration.ofNanos(now - heldSince) : null;
 		String reason = (operatorRequest != null) ? operatorRequest.reason : null;
 		String operator = (operatorRequest != null) ? operatorRequest.operator : null;
-		boolean interruptsHolder = cause != LockEvent.Cause.RELEASED && heldSince != null;
+		RunLease interruptedRun = (cause != LockEvent.Cause.RELEASED) ? queues.runLease(node, now) : null;
 		return new LockEvent.Ended(node.lock(), node.name().text(), leaseId, node.owner(), node.principal(), cause,
-				heldFor, reason, operator, revision, interruptsHolder ? node.runLease(now) : null);
+				heldFor, reason, operator, revision, interruptedRun);
 	}
 
 }

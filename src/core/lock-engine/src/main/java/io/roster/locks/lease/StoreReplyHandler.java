@@ -372,8 +372,8 @@ public final class StoreReplyHandler {
 			long revision = this.state.queues().revision();
 			for (QueueNode node : step.nodes()) {
 				if (LeaseEvents.reportsEndOf(node)) {
-					this.eventPublisher.accept(
-							LeaseEvents.forEndedNode(node, cause, node.heldSince(), null, this.state.now(), revision));
+					this.eventPublisher.accept(LeaseEvents.forEndedNode(node, cause, node.heldSince(), null, queues(),
+							this.state.now(), revision));
 				}
 			}
 		}

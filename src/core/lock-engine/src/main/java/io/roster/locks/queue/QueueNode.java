@@ -1,12 +1,10 @@
 package io.roster.locks.queue;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
 
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.Mode;
-import io.roster.locks.RunLease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,24 +72,6 @@ public record QueueNode(String lock, QueueNodeName name, long czxid, long firstS
 
 	boolean isStandby() {
 		return this.data != null && Boolean.parseBoolean(this.data.metadata().get(AcquireRequest.STANDBY));
-	}
-
-	/**
-	 * Returns the run of a task that this holder announces.
-	 * @param now the time of the replica's ticker
-	 * @return the run, or {@code null} if there is none, or the client has scheduled the
-	 * end of the lease, which it does after the run
-	 */
-	public @Nullable RunLease runLease(long now) {
-		if (this.data == null || this.data.ends() || this.heldSince == null) {
-			return null;
-		}
-		String announcement = this.data.metadata().get(RunLease.METADATA_KEY);
-		if (announcement == null) {
-			return null;
-		}
-		return new RunLease(announcement, owner(), Duration.ofNanos(this.heldSince - this.firstSeenAt),
-				Duration.ofNanos(now - this.heldSince));
 	}
 
 	/**

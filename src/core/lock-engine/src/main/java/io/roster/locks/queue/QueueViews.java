@@ -123,23 +123,13 @@ public final class QueueViews {
 		List<RunLease> runs = new ArrayList<>();
 		for (LockQueue queue : this.queues.locks().values()) {
 			for (QueueNode holder : queue.holderNodes()) {
-				RunLease run = holder.runLease(this.now);
-				if (run != null && isFirstOfGrantedLease(holder)) {
+				RunLease run = this.queues.runLease(holder, this.now);
+				if (run != null && holder.lock().equals(Collections.min(holder.locks()))) {
 					runs.add(run);
 				}
 			}
 		}
 		return runs;
-	}
-
-	private boolean isFirstOfGrantedLease(QueueNode holder) {
-		if (holder.locks().size() == 1) {
-			return true;
-		}
-		return holder.lock().equals(Collections.min(holder.locks())) && holder.locks()
-			.stream()
-			.map((lock) -> this.firstNodes.computeIfAbsent(lock, this::indexByCzxid).get(holder.czxid()))
-			.allMatch((node) -> node != null && this.queues.holds(node));
 	}
 
 	private static LockCounts countInUse(List<LockSummary> found) {

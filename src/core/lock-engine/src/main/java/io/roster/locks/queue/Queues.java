@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Objects;
 
 import io.roster.locks.LockCounts;
+import io.roster.locks.RunLease;
 import org.jspecify.annotations.Nullable;
 import org.pcollections.TreePMap;
 
@@ -153,6 +154,49 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	public boolean holds(QueueNode node) {
 		LockQueue queue = find(node.lock());
 		return queue != null && queue.holds(node.name());
+	}
+
+	/**
+	 * Returns the run of a task that the lease of a node announces.
+	 * @param node any node of the lease
+	 * @param now the time of the replica's ticker
+	 * @return the run, or {@code null} if there is none, if the lease does not hold all
+	 * of its locks, or if the client has scheduled its end, which it does after the run
+	 */
+	public @Nullable RunLease runLease(QueueNode node, long now) {
+		LeaseData data = node.data();
+		String announcement = (data != null) ? data.metadata().get(RunLease.METADATA_KEY) : null;
+		if (announcement == null) {
+			return null;
+		}
+		long heldNanos = Long.MAX_VALUE;
+		for (String lock : node.locks()) {
+			QueueNode holder = findHolder(lock, node);
+			Long heldSince = (holder != null && !isEnding(holder)) ? holder.heldSince() : null;
+			if (heldSince == null) {
+				return null;
+			}
+			heldNanos = Math.min(heldNanos, now - heldSince);
+		}
+		long waitedNanos = Math.max(0, now - node.firstSeenAt() - heldNanos);
+		return new RunLease(announcement, node.owner(), Duration.ofNanos(waitedNanos), Duration.ofNanos(heldNanos));
+	}
+
+	private static boolean isEnding(QueueNode node) {
+		LeaseData data = node.data();
+		return data != null && data.ends();
+	}
+
+	/** Returns the holder of a lock that belongs to the same lease as the given node. */
+	private @Nullable QueueNode findHolder(String lock, QueueNode ofLease) {
+		if (lock.equals(ofLease.lock())) {
+			return holds(ofLease) ? ofLease : null;
+		}
+		LockQueue queue = find(lock);
+		if (queue == null) {
+			return null;
+		}
+		return queue.holderNodes().stream().filter((each) -> each.czxid() == ofLease.czxid()).findFirst().orElse(null);
 	}
 
 	/**
