@@ -207,6 +207,7 @@ class GracefulStopTests {
 		application.addInitializers(
 				(context) -> ((GenericApplicationContext) context).registerBean("otherRegistration", other));
 		ConfigurableApplicationContext context = application.run("--spring.application.name=in-another");
+		warmUp(context);
 		context.getBean(ServiceRegistry.class).deregister(context.getBean(Registration.class));
 		long start = System.nanoTime();
 		context.close();
