@@ -79,11 +79,11 @@
     <spring-boot.version>4.0.10</spring-boot.version>
     <spring-cloud.version>2025.1.5</spring-cloud.version>
     <spring-cloud-zookeeper-config.version>5.0.1</spring-cloud-zookeeper-config.version>
-    <mybatis.version>3.5.20</mybatis.version>
-    <mybatis-spring.version>4.0.0</mybatis-spring.version>
+    <mybatis.version>3.6.0</mybatis.version>
+    <mybatis-spring.version>4.1.0</mybatis-spring.version>
 
     <!-- The old ZooKeeper that tests run as a server and as a client. -->
-    <zookeeper.old.version>3.8.6</zookeeper.old.version>
+    <zookeeper.old.version>3.8.8</zookeeper.old.version>
 
     <!-- The tests of src/tests/acceptance with real processes: a tag selects them, as in ./mvnw -Dsuite=faults. -->
     <acceptance.skip>true</acceptance.skip>
@@ -115,7 +115,7 @@
     <docs.javadoc.skip>true</docs.javadoc.skip>
 
     <!-- Also the version of Failsafe. -->
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
   </properties>
 
   <dependencyManagement>
@@ -159,7 +159,7 @@
       <dependency>
         <groupId>org.springframework.integration</groupId>
         <artifactId>spring-integration-zookeeper</artifactId>
-        <version>7.0.5</version>
+        <version>7.0.8</version>
       </dependency>
       <dependency>
         <groupId>com.grack</groupId>
@@ -217,7 +217,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -283,7 +283,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.6.3</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -483,11 +483,10 @@
                   <errorProne>${error-prone}</errorProne>
                 </compilerArgs>
                 <annotationProcessorPaths combine.children="append">
-                  <!-- The last Error Prone that runs on JDK 17. -->
                   <path>
                     <groupId>com.google.errorprone</groupId>
                     <artifactId>error_prone_core</artifactId>
-                    <version>2.42.0</version>
+                    <version>2.54.0</version>
                   </path>
                   <path>
                     <groupId>com.uber.nullaway</groupId>
@@ -606,7 +605,7 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
-            <version>3.4.0</version>
+            <version>3.5.0</version>
             <executions>
               <execution>
                 <id>sources</id>
@@ -655,7 +654,7 @@
               <dependency>
                 <groupId>org.apache.groovy</groupId>
                 <artifactId>groovy</artifactId>
-                <version>5.1.5</version>
+                <version>6.0.2</version>
               </dependency>
               <dependency>
                 <groupId>org.bouncycastle</groupId>

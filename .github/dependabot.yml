@@ -17,9 +17,6 @@ updates:
       build:
         patterns: ["*-plugin", "com.google.errorprone*", "com.uber.nullaway*", "io.spring.javaformat*"]
     ignore:
-      # Newer ones need JDK 21.
-      - dependency-name: com.google.errorprone:error_prone_core
-        versions: ["[2.43,)"]
       # Users' libraries are compiled with the oldest Spring Boot that Roster supports.
       - dependency-name: "org.springframework*"
         update-types: ["version-update:semver-major", "version-update:semver-minor"]

@@ -25,7 +25,7 @@
     <library.phase>package</library.phase>
     <images.warm-up>/api/v1/locks/none</images.warm-up>
     <start-class>io.roster.lockservice.LockServiceApplication</start-class>
-    <shedlock-7.version>7.9.0</shedlock-7.version>
+    <shedlock-7.version>7.12.0</shedlock-7.version>
   </properties>
 
   <dependencies>

@@ -97,7 +97,7 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-invoker-plugin</artifactId>
-        <version>3.10.1</version>
+        <version>3.11.0</version>
         <configuration>
           <skipInstallation>${samples.installation.skip}</skipInstallation>
           <skipInvocation>${samples.skip}</skipInvocation>

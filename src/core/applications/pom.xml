@@ -24,14 +24,14 @@
     <springdoc.version>3.2.0</springdoc.version>
     <swagger-parser.version>2.1.49</swagger-parser.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
-    <playwright.version>1.60.0</playwright.version>
+    <playwright.version>1.66.1</playwright.version>
     <dnsjava.version>3.7.1</dnsjava.version>
 
     <!-- The applications that src/server puts together set this to "package". -->
     <library.phase>none</library.phase>
 
     <!-- Images: ./mvnw -Pimages package. The modules that have one set jib.skip to false. -->
-    <jib-maven-plugin.version>3.5.2</jib-maven-plugin.version>
+    <jib-maven-plugin.version>3.5.4</jib-maven-plugin.version>
     <jib.skip>true</jib.skip>
     <!-- An exact version instead of "25-jre", so that builds are reproducible. -->
     <images.base>docker.io/library/eclipse-temurin:25.0.3_9-jre</images.base>
@@ -125,7 +125,7 @@
       <dependency>
         <groupId>commons-io</groupId>
         <artifactId>commons-io</artifactId>
-        <version>2.20.0</version>
+        <version>2.22.0</version>
       </dependency>
     </dependencies>
   </dependencyManagement>

@@ -408,7 +408,7 @@
               <dependency>
                 <groupId>org.apache.groovy</groupId>
                 <artifactId>groovy</artifactId>
-                <version>5.1.5</version>
+                <version>6.0.2</version>
               </dependency>
               <dependency>
                 <groupId>org.bouncycastle</groupId>

@@ -466,7 +466,7 @@
             <dependency>
               <groupId>io.github.openfeign</groupId>
               <artifactId>feign-core</artifactId>
-              <version>13.17</version>
+              <version>13.20</version>
             </dependency>
           </additionalClasspathDependencies>
         </configuration>

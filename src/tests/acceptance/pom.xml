@@ -19,10 +19,10 @@
     <test.classes>concurrent</test.classes>
     <kubernetes-client.version>8.0.0</kubernetes-client.version>
     <archunit.version>1.5.1</archunit.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <helm-java.version>0.0.21</helm-java.version>
     <commons-cli.version>1.5.0</commons-cli.version>
-    <axe-core.version>4.10.2</axe-core.version>
+    <axe-core.version>4.11.3</axe-core.version>
     <!-- The duration of the lock fault tests, and whether members and replicas get separate hosts, which enables network partitions. -->
     <lock-faults.seconds>20</lock-faults.seconds>
     <lock-faults.hosts>false</lock-faults.hosts>

@@ -18,7 +18,7 @@
     <release.skip>true</release.skip>
     <!-- The version of the newest Spring Boot. -->
     <newest-hibernate.version>7.4.18.Final</newest-hibernate.version>
-    <agroal.version>3.2.1</agroal.version>
+    <agroal.version>3.3</agroal.version>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>
   </properties>
