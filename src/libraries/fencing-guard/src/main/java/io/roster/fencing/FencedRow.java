@@ -71,8 +71,8 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	 * the row rejects lower tokens. In a Spring-managed JPA transaction, an accepted
 	 * token is written again just before the commit, after JPA has flushed its entities.
 	 * <p>
-	 * Blocks while another transaction holds the row, or until the lock timeout of the
-	 * database.
+	 * Blocks while another transaction holds the row, and gives up as
+	 * {@link FencingGuard#check} does.
 	 * @param connection a connection with an open transaction. This method does not
 	 * commit, roll back or close
 	 * @param key the value of the key column
@@ -124,7 +124,7 @@ public record FencedRow(String table, String keyColumn, String tokenColumn) {
 	}
 
 	private TokenColumn tokens(Connection connection) throws SQLException {
-		return new TokenColumn(Dialect.of(connection), this.table, this.keyColumn, this.tokenColumn);
+		return new TokenColumn(Dialect.of(connection), this.table, this.keyColumn, this.tokenColumn, WaitLimit.DEFAULT);
 	}
 
 	/**

@@ -8,6 +8,7 @@ import java.sql.SQLFeatureNotSupportedException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.Savepoint;
 import java.sql.Statement;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -58,6 +59,8 @@ public final class FencingGuard {
 
 	private final String table;
 
+	private final Duration maxWait;
+
 	/**
 	 * Creates a guard that uses the table {@code roster_fencing_token}.
 	 */
@@ -72,8 +75,34 @@ public final class FencingGuard {
 	 * @throws IllegalArgumentException if the name is not a plain SQL name
 	 */
 	public FencingGuard(String table) {
+		this(table, WaitLimit.DEFAULT);
+	}
+
+	private FencingGuard(String table, Duration maxWait) {
 		FencedRow.requireSqlName("table", table);
 		this.table = table;
+		this.maxWait = maxWait;
+	}
+
+	/**
+	 * Returns how long a check waits for another transaction.
+	 * @return the time, 10 s by default
+	 */
+	public Duration maxWait() {
+		return this.maxWait;
+	}
+
+	/**
+	 * Returns a copy of this guard whose checks wait for another time.
+	 * @param newMaxWait the time, of 24 days at most. JDBC rounds it up to whole seconds
+	 * @return the new guard
+	 * @throws IllegalArgumentException if the time is not positive, or too long
+	 */
+	public FencingGuard withMaxWait(Duration newMaxWait) {
+		if (!newMaxWait.isPositive() || newMaxWait.compareTo(WaitLimit.LONGEST) > 0) {
+			throw new IllegalArgumentException("maxWait must be positive, and 24 days at most, not " + newMaxWait);
+		}
+		return new FencingGuard(this.table, newMaxWait);
 	}
 
 	/**
@@ -104,8 +133,10 @@ public final class FencingGuard {
 	 * of the resource if it is missing. Call this method in the transaction that writes,
 	 * before the write.
 	 * <p>
-	 * Blocks while another transaction has checked the same resource and has not ended,
-	 * or until the lock timeout of the database.
+	 * Blocks while another transaction has checked the same resource and has not ended.
+	 * Throws a {@link java.sql.SQLTimeoutException} after {@link #maxWait()}, or after
+	 * the lock timeout of the database if that is shorter. H2, HSQLDB and Derby cannot
+	 * limit the wait of one statement, so only their own settings apply.
 	 * @param connection a connection with an open transaction. This method does not
 	 * commit or close, and undoes none of your statements
 	 * @param resource the name of the protected resource, 1 to 255 characters, for
@@ -132,13 +163,17 @@ public final class FencingGuard {
 	}
 
 	private TokenColumn tokens(Connection connection) throws SQLException {
+		return tokens(connection, this.maxWait);
+	}
+
+	private TokenColumn tokens(Connection connection, Duration limit) throws SQLException {
 		Dialect dialect = Dialect.of(connection);
-		return new TokenColumn(dialect, this.table, dialect.resourceColumn(), "last_token");
+		return new TokenColumn(dialect, this.table, dialect.resourceColumn(), "last_token", limit);
 	}
 
 	private void checkAndRaise(Connection connection, TokenColumn tokens, String resource, long token)
 			throws SQLException {
-		if (tryUpsert(connection, tokens.dialect(), resource, token)) {
+		if (tryUpsert(connection, tokens, resource, token)) {
 			rejectStaleToken(connection, tokens, resource, token);
 			return;
 		}
@@ -146,7 +181,7 @@ public final class FencingGuard {
 			if (tokens.check(connection, resource, token, resource)) {
 				return;
 			}
-			if (tryInsert(connection, tokens.dialect(), resource, token)) {
+			if (tryInsert(connection, tokens, resource, token)) {
 				rejectStaleToken(connection, tokens, resource, token);
 				return;
 			}
@@ -172,7 +207,7 @@ public final class FencingGuard {
 	public void requireCurrentSnapshot(Connection connection, String resource) throws SQLException {
 		TokenColumn tokens = tokens(connection);
 		// Locks the row and leaves it unchanged, so a plain read shows the snapshot.
-		if (tryUpsert(connection, tokens.dialect(), resource, 0)) {
+		if (tryUpsert(connection, tokens, resource, 0)) {
 			OptionalLong snapshotToken = lastToken(connection, resource);
 			OptionalLong currentToken = tokens.read(connection, resource, tokens.dialect().shareLock());
 			if (!snapshotToken.equals(currentToken)) {
@@ -223,11 +258,12 @@ public final class FencingGuard {
 	 * transactions (SQLSTATE 40001): repeat the transaction
 	 */
 	public int removeBelow(Connection connection, long token) throws SQLException {
-		TokenColumn tokens = tokens(connection);
+		// A cleanup is meant to wait for the open transactions.
+		TokenColumn tokens = tokens(connection, WaitLimit.LONGEST);
 		Dialect dialect = tokens.dialect();
 		// Changes no token. A read must not come first, or this transaction could fail
 		// because of each writer that commits meanwhile.
-		if (dialect.has(Trait.WAITS_ONLY_BEFORE_READING) && !tryUpsert(connection, dialect, FLOOR_KEY, 0)) {
+		if (dialect.has(Trait.WAITS_ONLY_BEFORE_READING) && !tryUpsert(connection, tokens, FLOOR_KEY, 0)) {
 			tokens.raise(connection, FLOOR_KEY, 0);
 		}
 		try (Statement statement = connection.createStatement()) {
@@ -275,7 +311,9 @@ public final class FencingGuard {
 	 * Locks a row and raises its token, or inserts the row. Returns {@code false}, and
 	 * does nothing, if the dialect has no statement for this.
 	 */
-	private boolean tryUpsert(Connection connection, Dialect dialect, String resource, long token) throws SQLException {
+	private boolean tryUpsert(Connection connection, TokenColumn tokens, String resource, long token)
+			throws SQLException {
+		Dialect dialect = tokens.dialect();
 		Optional<String> clause = dialect.upsertClause();
 		if (clause.isEmpty()) {
 			return false;
@@ -283,7 +321,7 @@ public final class FencingGuard {
 		FencingTokens.requireNonNegative(token);
 		FencedRow.requireTransaction(connection);
 		try {
-			insert(connection, dialect, clause.get(), resource, token, token);
+			insert(connection, tokens, clause.get(), resource, token, token);
 			return true;
 		}
 		catch (SQLException ex) {
@@ -295,14 +333,16 @@ public final class FencingGuard {
 	 * Returns {@code false} if another transaction has already inserted the row. In
 	 * PostgreSQL and its relatives, a failed insert would end the whole transaction.
 	 */
-	private boolean tryInsert(Connection connection, Dialect dialect, String resource, long token) throws SQLException {
+	private boolean tryInsert(Connection connection, TokenColumn tokens, String resource, long token)
+			throws SQLException {
+		Dialect dialect = tokens.dialect();
 		Optional<Savepoint> before = trySavepoint(connection);
 		if (before.isEmpty() && dialect.skipDuplicateClause().isPresent()) {
 			// Only a fallback, because tables with rules or deferrable keys reject it.
-			return insert(connection, dialect, dialect.skipDuplicateClause().get(), resource, token);
+			return insert(connection, tokens, dialect.skipDuplicateClause().get(), resource, token);
 		}
 		try {
-			insert(connection, dialect, "", resource, token);
+			insert(connection, tokens, "", resource, token);
 		}
 		catch (SQLException ex) {
 			boolean canContinue = undoInsert(connection, dialect, before, ex);
@@ -337,15 +377,16 @@ public final class FencingGuard {
 		}
 	}
 
-	private boolean insert(Connection connection, Dialect dialect, String clause, String resource, long... tokens)
+	private boolean insert(Connection connection, TokenColumn tokens, String clause, String resource, long... values)
 			throws SQLException {
+		Dialect dialect = tokens.dialect();
 		try (PreparedStatement insert = connection.prepareStatement("insert into " + this.table + " ("
 				+ dialect.resourceColumn() + ", last_token) values (?, ?)" + clause)) {
 			insert.setString(1, resource);
-			for (int i = 0; i < tokens.length; i++) {
-				insert.setLong(2 + i, tokens[i]);
+			for (int i = 0; i < values.length; i++) {
+				insert.setLong(2 + i, values[i]);
 			}
-			return insert.executeUpdate() > 0;
+			return tokens.limit().execute(insert, resource, insert::executeUpdate) > 0;
 		}
 	}
 

@@ -5,6 +5,7 @@ import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.SQLTransactionRollbackException;
+import java.time.Duration;
 import java.util.OptionalLong;
 
 import io.roster.fencing.dialect.Dialect;
@@ -14,9 +15,14 @@ import io.roster.fencing.dialect.ReadLock;
  * The statements that read and raise the tokens of a table. The caller has checked the
  * names, which become part of the statements.
  */
-record TokenColumn(Dialect dialect, String table, String keyColumn, String tokenColumn) {
+record TokenColumn(Dialect dialect, String table, String keyColumn, String tokenColumn, WaitLimit limit) {
 
 	private static final int MAX_ATTEMPTS = 5;
+
+	/** Creates the statements of one call, which may wait for the given time from now. */
+	TokenColumn(Dialect dialect, String table, String keyColumn, String tokenColumn, Duration maxWait) {
+		this(dialect, table, keyColumn, tokenColumn, new WaitLimit(dialect, table, maxWait));
+	}
 
 	/**
 	 * Checks and raises the token of a row, and locks the row. Begins with a write,
@@ -57,9 +63,11 @@ record TokenColumn(Dialect dialect, String table, String keyColumn, String token
 		try (PreparedStatement select = connection.prepareStatement(lock.prefix() + "select " + this.tokenColumn
 				+ " from " + this.table + lock.tableHint() + " where " + this.keyColumn + " = ?" + lock.clause())) {
 			select.setObject(1, key);
-			try (ResultSet rows = select.executeQuery()) {
-				return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
-			}
+			return this.limit.execute(select, key, () -> {
+				try (ResultSet rows = select.executeQuery()) {
+					return rows.next() ? OptionalLong.of(rows.getLong(1)) : OptionalLong.empty();
+				}
+			});
 		}
 		catch (SQLException ex) {
 			throw this.dialect.translate(ex);
@@ -73,7 +81,7 @@ record TokenColumn(Dialect dialect, String table, String keyColumn, String token
 			update.setLong(1, token);
 			update.setObject(2, key);
 			update.setLong(3, token);
-			return update.executeUpdate() > 0;
+			return this.limit.execute(update, key, update::executeUpdate) > 0;
 		}
 		catch (SQLException ex) {
 			throw this.dialect.translate(ex);

@@ -24,8 +24,11 @@ import java.util.Optional;
 @SuppressWarnings("ImmutableEnumChecker") // Immutable lists, records and functions.
 public enum Dialect {
 
-	/** H2, and every database that has no constant of its own. */
+	/** Every database that has no constant of its own. */
 	STANDARD(List.of(), "schema.sql", ReadLock.FOR_UPDATE, ReadLock.NONE, Errors.COMMON),
+
+	/** Here, the query timeout of a statement would change the whole session. */
+	H2(List.of("H2"), "schema.sql", ReadLock.FOR_UPDATE, ReadLock.NONE, Errors.COMMON, Trait.NO_QUERY_TIMEOUT),
 
 	POSTGRESQL(List.of("PostgreSQL"), "schema.sql", ReadLock.FOR_UPDATE, ReadLock.NONE, Errors.COMMON) {
 		@Override
@@ -158,12 +161,13 @@ public enum Dialect {
 	/** Here, {@code for update} takes no lock, and only makes a cursor updatable. */
 	HSQLDB(List.of("HSQL Database Engine"), "schema.sql", ReadLock.NONE, ReadLock.NONE,
 			new Errors(Errors.state("42501"), Errors.NEVER, Errors.ROLLBACK_STATE), Trait.NO_QUERY_WITHOUT_TABLE,
-			Trait.IGNORES_TRAILING_SPACES),
+			Trait.IGNORES_TRAILING_SPACES, Trait.NO_QUERY_TIMEOUT),
 
 	/** Here, {@code for update} takes no lock, and only makes a cursor updatable. */
 	DERBY(List.of("Apache Derby"), "schema-derby.sql", ReadLock.NONE, ReadLock.NONE,
-			new Errors(Errors.state("42X05"), Errors.NEVER, Errors.ROLLBACK_STATE), Trait.NO_QUERY_WITHOUT_TABLE,
-			Trait.IGNORES_TRAILING_SPACES, Trait.NO_FINAL_SEMICOLON);
+			new Errors(Errors.state("42X05", "42Y07"), Errors.NEVER, Errors.ROLLBACK_STATE),
+			Trait.NO_QUERY_WITHOUT_TABLE, Trait.IGNORES_TRAILING_SPACES, Trait.NO_FINAL_SEMICOLON,
+			Trait.NO_QUERY_TIMEOUT);
 
 	private final List<String> products;
 
@@ -302,6 +306,11 @@ public enum Dialect {
 	/** Returns whether an error means that a table does not exist. */
 	public boolean isMissingTable(SQLException ex) {
 		return this.errors.missingTable().test(ex);
+	}
+
+	/** Returns whether an error means that a statement has waited for too long. */
+	public boolean isTimeout(SQLException ex) {
+		return Errors.TIMEOUT.test(ex);
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.roster.fencing.dialect;
 
 import java.sql.SQLException;
+import java.sql.SQLTimeoutException;
 import java.util.Arrays;
 import java.util.function.Predicate;
 
@@ -22,6 +23,16 @@ record Errors(Predicate<SQLException> missingTable, Predicate<SQLException> conf
 
 	private static final int MYSQL_DEADLOCK = 1213;
 
+	private static final int MYSQL_LOCK_TIMEOUT = 1205;
+
+	/**
+	 * The end of a wait. The SQLSTATEs are PostgreSQL's cancelled statement and lock
+	 * timeout, and Derby's lock timeout.
+	 */
+	static final Predicate<SQLException> TIMEOUT = state("57014", "55P03", "40XL1")
+		.or(state("HY000").and(code(MYSQL_LOCK_TIMEOUT)))
+		.or(SQLTimeoutException.class::isInstance);
+
 	static final Predicate<SQLException> NEVER = (ex) -> false;
 
 	static final Predicate<SQLException> ROLLBACK_STATE = (ex) -> String.valueOf(ex.getSQLState()).startsWith("40");
@@ -30,7 +41,7 @@ record Errors(Predicate<SQLException> missingTable, Predicate<SQLException> conf
 	 * The errors of PostgreSQL, MySQL, MariaDB and H2. They are one set, because a
 	 * compatible database can report them under another product name.
 	 */
-	static final Errors COMMON = new Errors(state("42P01", "42S02", "42S03", "42S04"),
+	static final Errors COMMON = new Errors(state("42P01", "42S02", "42S03", "42S04", "90079"),
 			state("HY000").and(code(MARIADB_RECORD_CHANGED)),
 			state(SERIALIZATION_FAILURE).and(code(MARIADB_RECORD_CHANGED, MYSQL_DEADLOCK)));
 

@@ -12,6 +12,9 @@ public enum Trait {
 	/** A query must name a table. */
 	NO_QUERY_WITHOUT_TABLE,
 
+	/** JDBC's query timeout does not end the wait for a lock. */
+	NO_QUERY_TIMEOUT,
+
 	/** Two strings are equal if they differ only in trailing spaces. */
 	IGNORES_TRAILING_SPACES,
 

@@ -88,7 +88,9 @@ public @interface WithLock {
 	 * Whether the database should reject the transaction of a holder that was paused and
 	 * has lost its lock. The fencing token is checked in the method's JDBC or JPA
 	 * transaction before the method runs. Requires {@code roster-fencing-guard} and its
-	 * table. With JTA, call {@code FencingGuard} in the method instead.
+	 * table, which {@code roster.locks.fencing.table} names. The check waits at most 10 s
+	 * for the transaction of an earlier holder, and no longer than the timeout of its own
+	 * transaction. With JTA, call {@code FencingGuard} in the method instead.
 	 * @return whether to check the fencing token
 	 */
 	boolean fenced() default false;

@@ -200,7 +200,7 @@ final class OpenTransaction implements TransactionSynchronization, FencedTransac
 					+ "has checked the token of lock %s")
 				.formatted(method, name));
 		}
-		JdbcFence.check(this, name, hold.lock.fencingToken(), method, beganBeforeGrant);
+		JdbcFence.of(method).check(this, name, hold.lock.fencingToken(), method, beganBeforeGrant);
 	}
 
 	/** Returns the resources of the thread's transactions, including suspended ones. */

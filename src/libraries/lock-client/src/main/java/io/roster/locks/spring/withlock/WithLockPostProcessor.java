@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
+import io.roster.locks.spring.withlock.fence.JdbcFence;
 import io.roster.locks.spring.withlock.method.KeepAtLeastCheck;
 import io.roster.locks.spring.withlock.method.LockAnnotation;
 import io.roster.locks.spring.withlock.method.LockedMethod;
@@ -109,6 +110,12 @@ public final class WithLockPostProcessor extends AbstractBeanFactoryAwareAdvisin
 		if (AnnotationUtils.isCandidateClass(type, this.annotation.type())) {
 			ReflectionUtils.doWithMethods(type, (method) -> methods.add(this.annotation.parse(method, type)),
 					ReflectionUtils.USER_DECLARED_METHODS.and(this.annotation::isPresentOn));
+		}
+		// Fails the start if the name of the table is invalid.
+		for (LockedMethod method : methods) {
+			if (method.isFenced()) {
+				JdbcFence.of(method);
+			}
 		}
 		if (!methods.isEmpty()) {
 			SelfCalls.reject(type, this.annotation);

@@ -2,6 +2,7 @@ package io.roster.locks.spring.withlock.fence;
 
 import java.sql.Connection;
 import java.sql.SQLException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -14,23 +15,45 @@ import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
+import org.springframework.dao.InvalidDataAccessResourceUsageException;
 import org.springframework.jdbc.UncategorizedSQLException;
 import org.springframework.jdbc.core.ConnectionCallback;
 import org.springframework.jdbc.datasource.DataSourceUtils;
 import org.springframework.jdbc.support.SQLExceptionSubclassTranslator;
+import org.springframework.transaction.support.ResourceHolderSupport;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
 /** Checks a fencing token on the connection of the current JDBC or JPA transaction. */
 public final class JdbcFence {
-
-	private static final FencingGuard GUARD = new FencingGuard();
 
 	private static final String SERIALIZATION_FAILURE = "40001";
 
 	private static final String JTA_REMEDY = "Remove fenced, and call FencingGuard in the method: "
 			+ "see \"With JTA\" in Roster's guide how-to/fencing.md";
 
-	private JdbcFence() {
+	private final String table;
+
+	private final FencingGuard guard;
+
+	private JdbcFence(String table) {
+		this.table = table;
+		this.guard = new FencingGuard(table);
+	}
+
+	/**
+	 * Returns the fence for the table of a fenced method.
+	 * @throws IllegalStateException if the name of the table is invalid
+	 */
+	public static JdbcFence of(LockedMethod method) {
+		try {
+			return new JdbcFence(method.fencingTable());
+		}
+		catch (IllegalArgumentException ex) {
+			throw new IllegalStateException(
+					"@WithLock on %s cannot work: %s. Set %s to a name such as billing.roster_fencing_token"
+						.formatted(method, ex.getMessage(), LockedMethod.FENCING_TABLE_PROPERTY),
+					ex);
+		}
 	}
 
 	/**
@@ -43,7 +66,7 @@ public final class JdbcFence {
 	 * @throws IllegalStateException if there is no transactional JDBC connection, or if
 	 * the method may write in a database that is not known yet
 	 */
-	public static void check(FencedTransaction current, String lock, long token, LockedMethod method,
+	public void check(FencedTransaction current, String lock, long token, LockedMethod method,
 			boolean beganBeforeGrant) {
 		List<DataSource> databases = findDatabases(current);
 		if (!databases.isEmpty() && !method.callerChoosesDatabase()) {
@@ -61,7 +84,7 @@ public final class JdbcFence {
 		}
 		for (DataSource database : readOnly) {
 			// Not every driver enforces what it reports, so the method may write here.
-			if (!current.isOfRunningMethod(holderOf(database)) || ask(database, lock, TokenTable::rejectsWrites)) {
+			if (!current.isOfRunningMethod(holderOf(database)) || ask(database, lock, this::rejectsWrites)) {
 				continue;
 			}
 			DataSource rowOwner = findSameTable(database, checked, lock, token);
@@ -80,7 +103,7 @@ public final class JdbcFence {
 	}
 
 	/** Where the method will write cannot be observed before it runs. */
-	private static void requireKnownDatabases(FencedTransaction current, List<DataSource> databases, String lock,
+	private void requireKnownDatabases(FencedTransaction current, List<DataSource> databases, String lock,
 			LockedMethod method) {
 		if (current.isJta()) {
 			throw new IllegalStateException(("%s is fenced, and runs in a JTA transaction. The token could be checked "
@@ -117,16 +140,21 @@ public final class JdbcFence {
 		return !connection.getAutoCommit() && connection.isReadOnly();
 	}
 
+	private boolean rejectsWrites(Connection connection) throws SQLException {
+		return TokenTable.rejectsWrites(connection, this.table);
+	}
+
 	/**
 	 * Returns the checked data source that uses the same table. A greater token proves
 	 * that the table is another one, even if it has the same address.
 	 */
-	private static @Nullable DataSource findSameTable(DataSource database, List<DataSource> checked, String lock,
-			long token) {
-		TokenTable table = ask(database, lock, TokenTable::of);
+	private @Nullable DataSource findSameTable(DataSource database, List<DataSource> checked, String lock, long token) {
+		ConnectionCallback<TokenTable> findAddress = (connection) -> TokenTable.of(connection, this.table);
+		TokenTable address = ask(database, lock, findAddress);
 		for (DataSource other : checked) {
-			if (table.equals(ask(other, lock, TokenTable::of))) {
-				long last = ask(database, lock, (connection) -> GUARD.lastToken(connection, lock)).orElse(0);
+			if (address.equals(ask(other, lock, findAddress))) {
+				long last = ask(database, lock, (connection) -> guardFor(database).lastToken(connection, lock))
+					.orElse(0);
 				return (last > token) ? null : other;
 			}
 		}
@@ -138,7 +166,7 @@ public final class JdbcFence {
 	 * has locked. That row lock protects both transactions, unless its owner has ended,
 	 * or the database has aborted it.
 	 */
-	private static void checkAtCommit(FencedTransaction current, DataSource rowOwner, DataSource database, String lock,
+	private void checkAtCommit(FencedTransaction current, DataSource rowOwner, DataSource database, String lock,
 			long token) {
 		Object ownersHolder = holderOf(rowOwner);
 		current.checkBeforeCommit(holderOf(database), () -> {
@@ -151,7 +179,7 @@ public final class JdbcFence {
 		return Objects.requireNonNull(TransactionSynchronizationManager.getResourceMap().get(database));
 	}
 
-	private static <T> T ask(DataSource database, String lock, ConnectionCallback<T> question) {
+	private <T> T ask(DataSource database, String lock, ConnectionCallback<T> question) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
 			return Objects.requireNonNull(question.doInConnection(connection));
@@ -168,7 +196,7 @@ public final class JdbcFence {
 	 * Returns {@code false} if nothing was checked because the connection is in
 	 * auto-commit mode.
 	 */
-	private static boolean check(FencedTransaction current, DataSource database, String lock, long token,
+	private boolean check(FencedTransaction current, DataSource database, String lock, long token,
 			boolean beganBeforeGrant) {
 		Connection connection = DataSourceUtils.getConnection(database);
 		try {
@@ -176,9 +204,9 @@ public final class JdbcFence {
 				return false;
 			}
 			if (beganBeforeGrant) {
-				GUARD.requireCurrentSnapshot(connection, lock);
+				guardFor(database).requireCurrentSnapshot(connection, lock);
 			}
-			GUARD.check(connection, lock, token);
+			guardFor(database).check(connection, lock, token);
 			return true;
 		}
 		catch (SQLException ex) {
@@ -194,6 +222,18 @@ public final class JdbcFence {
 		}
 	}
 
+	/** Shortens the wait to the time that the transaction has left. */
+	private FencingGuard guardFor(DataSource database) {
+		if (TransactionSynchronizationManager.getResource(database) instanceof ResourceHolderSupport holder
+				&& holder.hasTimeout()) {
+			Duration remaining = Duration.ofMillis(holder.getTimeToLiveInMillis());
+			if (remaining.compareTo(this.guard.maxWait()) < 0) {
+				return this.guard.withMaxWait(remaining);
+			}
+		}
+		return this.guard;
+	}
+
 	private static Dialect dialectOf(Connection connection) {
 		try {
 			return Dialect.of(connection);
@@ -204,14 +244,16 @@ public final class JdbcFence {
 		}
 	}
 
-	private static DataAccessException translate(SQLException ex, Dialect dialect, String lock,
-			boolean beganBeforeGrant) {
+	private DataAccessException translate(SQLException ex, Dialect dialect, String lock, boolean beganBeforeGrant) {
 		String state = Objects.requireNonNullElse(ex.getSQLState(), "");
-		String task = "The check of lock " + lock + " in the table roster_fencing_token";
+		String task = "The check of lock " + lock + " in the table " + this.table;
 		if (dialect.isMissingTable(ex)) {
-			task += " (see FencingGuard.ddl)";
+			return new InvalidDataAccessResourceUsageException(task + " has failed: the table is missing, or is in "
+					+ "another schema. Create it (see FencingGuard.ddl), or set " + LockedMethod.FENCING_TABLE_PROPERTY
+					+ " to its name with the schema, such as billing.roster_fencing_token. "
+					+ "Hibernate's default_schema does not apply to it", ex);
 		}
-		else if (beganBeforeGrant && state.equals(SERIALIZATION_FAILURE)) {
+		if (beganBeforeGrant && state.equals(SERIALIZATION_FAILURE)) {
 			task = "The transaction is older than the lock " + lock
 					+ ". Repeat the transaction, take the lock before it begins, or use READ_COMMITTED";
 		}

@@ -41,6 +41,10 @@ public final class LockedMethod {
 
 	public static final String WITHOUT_PROXY_MESSAGE = "Spring calls it without the proxy. Use @EventListener(ApplicationReadyEvent.class)";
 
+	public static final String FENCING_TABLE_PROPERTY = "roster.locks.fencing.table";
+
+	public static final String DEFAULT_FENCING_TABLE = "roster_fencing_token";
+
 	private static final boolean HAS_FENCING_GUARD = isClassPresent("io.roster.fencing.FencingGuard")
 			&& isClassPresent("org.springframework.jdbc.datasource.ConnectionHolder");
 
@@ -59,6 +63,8 @@ public final class LockedMethod {
 	private final Duration keepAtLeast;
 
 	private final @Nullable Duration maxHold;
+
+	private final String fencingTable;
 
 	private final ReturnedWork returnedWork;
 
@@ -83,6 +89,7 @@ public final class LockedMethod {
 		this.maxWait = parseDuration("maxWait", environment).orElse(defaultMaxWait);
 		this.keepAtLeast = parseDuration("keepAtLeast", environment).orElse(Duration.ZERO);
 		this.maxHold = parseDuration("maxHold", environment).orElse(null);
+		this.fencingTable = environment.getProperty(FENCING_TABLE_PROPERTY, DEFAULT_FENCING_TABLE).strip();
 		this.returnedWork = new ReturnedWork(method, this.annotation.getBoolean("returnsUnlockedWork"));
 		this.isRetryable = hasRetryable(method) || hasRetryable(method.getDeclaringClass());
 		validate(annotationType);
@@ -269,6 +276,11 @@ public final class LockedMethod {
 	 */
 	public boolean isFenced() {
 		return this.annotation.getBoolean("fenced");
+	}
+
+	/** Returns the name of the table of tokens, which is not validated yet. */
+	public String fencingTable() {
+		return this.fencingTable;
 	}
 
 	public boolean callerChoosesDatabase() {
