@@ -19,8 +19,8 @@ import tools.jackson.databind.json.JsonMapper;
  * @param announced whether the client will report a result. Only such a run can be lost
  */
 record Announcement(@Nullable String task, @Nullable String name, @Nullable String application, @Nullable String run,
-		@Nullable String due, @Nullable String nextDue, @Nullable String start, @Nullable String service,
-		@Nullable String endpoint, @Nullable Boolean announced) {
+		@Nullable String due, @Nullable String nextDue, @Nullable String nextDueBy, @Nullable String start,
+		@Nullable String service, @Nullable String endpoint, @Nullable Boolean announced) {
 
 	/** Returns the run of a lease that is held now. */
 	static Optional<TaskRun> running(RunLease lease, Instant now) {
@@ -50,8 +50,9 @@ record Announcement(@Nullable String task, @Nullable String name, @Nullable Stri
 		Instant seenHeld = now.minus(lease.held());
 		String requested = Objects.requireNonNullElseGet(this.start, seenHeld::toString);
 		try {
-			TaskRun checked = new RunReport(this.task, this.name, this.nextDue, this.run, null, this.due, requested,
-					null, this.application, lease.owner(), this.service, this.endpoint, null, null, null)
+			TaskRun checked = new RunReport(this.task, this.name, this.nextDue, this.nextDueBy, this.run, null,
+					this.due, requested, null, this.application, lease.owner(), this.service, this.endpoint, null, null,
+					null)
 				.check(result);
 			Instant granted = checked.run().start().plus(lease.waited());
 			return Optional.of(checked.startedAt(granted.isBefore(seenHeld) ? granted : seenHeld));

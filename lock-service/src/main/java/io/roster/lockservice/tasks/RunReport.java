@@ -23,6 +23,8 @@ public record RunReport(
 		@Schema(description = "The name of the task", example = "Billing.close",
 				requiredMode = RequiredMode.REQUIRED) @Nullable String name,
 		@Schema(description = "When the task is due next", format = "date-time") @Nullable String nextDue,
+		@Schema(description = "For a fixed rate, the end of the period in which the task is due next",
+				format = "date-time") @Nullable String nextDueBy,
 		@Schema(description = "The id of the run, a UUID", example = "9d3d7c11-7d0c-4a53-9c0e-6a2f6f1f3f12",
 				requiredMode = RequiredMode.REQUIRED) @Nullable String id,
 		@Schema(description = "ENDED means that the result is unknown", allowableValues = {
@@ -80,7 +82,8 @@ public record RunReport(
 		Run run = new Run(id, result, optionalTime("due", this.due), time("start", required("start", this.start)),
 				this.durationMs, optionalText(this.application), optionalText(this.owner), optionalText(this.service),
 				optionalText(this.endpoint), optionalText(this.exception), reason, optionalText(this.holder));
-		return new TaskRun(task, text(required("name", this.name)), optionalTime("nextDue", this.nextDue), run);
+		return new TaskRun(task, text(required("name", this.name)), optionalTime("nextDue", this.nextDue),
+				optionalTime("nextDueBy", this.nextDueBy), run);
 	}
 
 	private static String required(String field, @Nullable String value) {

@@ -100,7 +100,10 @@ final class TaskHistory {
 		List<Run> running = withResult(Set.of(Run.Result.RUNNING)).toList();
 		Instant runningSince = running.isEmpty() ? null : running.getLast().start();
 		Instant nextDue = nextDue();
-		boolean isLate = nextDue != null && quietSince().plus(OVERDUE_AFTER).isBefore(now);
+		Instant deadline = Stream.concat(Stream.of(quietSince()), Stream.ofNullable(newest().nextDueBy()))
+			.max(Comparator.naturalOrder())
+			.orElseThrow();
+		boolean isLate = nextDue != null && deadline.plus(OVERDUE_AFTER).isBefore(now);
 		boolean isOverdue = isLate && running.isEmpty() && claims.stream().noneMatch((lock) -> claims(lock, nextDue));
 		TaskRun newest = newest();
 		return new Task(newest.task(), newest.name(), newest.run().application(), newest.run(), runningSince,

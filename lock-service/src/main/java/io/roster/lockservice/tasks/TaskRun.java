@@ -17,9 +17,11 @@ import tools.jackson.databind.node.ObjectNode;
  * @param task the id of the task
  * @param name the name of the task
  * @param nextDue the next due time of the task, as the run's instance knew it
+ * @param nextDueBy for a fixed rate, the end of the period of {@code nextDue}. Another
+ * instance, or the same one after a restart, may run the task as late as that
  * @param run the run
  */
-record TaskRun(String task, String name, @Nullable Instant nextDue, Run run) {
+record TaskRun(String task, String name, @Nullable Instant nextDue, @Nullable Instant nextDueBy, Run run) {
 
 	/** By default, Jackson ignores the fields that a later version adds. */
 	private static final JsonMapper JSON = JsonMapper.shared();
@@ -48,6 +50,9 @@ record TaskRun(String task, String name, @Nullable Instant nextDue, Run run) {
 		if (this.nextDue != null) {
 			fields.put("nextDue", this.nextDue.toString());
 		}
+		if (this.nextDueBy != null) {
+			fields.put("nextDueBy", this.nextDueBy.toString());
+		}
 		return JSON.writeValueAsBytes(fields);
 	}
 
@@ -60,7 +65,8 @@ record TaskRun(String task, String name, @Nullable Instant nextDue, Run run) {
 	}
 
 	TaskRun startedAt(Instant time) {
-		return new TaskRun(this.task, this.name, this.nextDue, this.run.startedAt(time.truncatedTo(ChronoUnit.MILLIS)));
+		return new TaskRun(this.task, this.name, this.nextDue, this.nextDueBy,
+				this.run.startedAt(time.truncatedTo(ChronoUnit.MILLIS)));
 	}
 
 	/**

@@ -140,6 +140,22 @@ class TaskRunsTests {
 		assertThat(time(cron, "nextDue")).isAfter(time(cron.path("lastSuccess"), "due"));
 	}
 
+	@ParameterizedTest
+	@ValueSource(booleans = { true, false })
+	void aFixedRateIsOverdueOnlyAfterItsNextPeriod(boolean hasPeriodEnded) {
+		Instant due = Instant.now().minus(Duration.ofHours(2));
+		Instant endOfPeriod = Instant.now().plus(Duration.ofHours(hasPeriodEnded ? -1 : 1));
+		String report = """
+				{"runs":[{"task":"%s","name":"rate","application":"%1$s","id":"%s","result":"SUCCEEDED",
+				"start":"%s","nextDue":"%3$s","nextDueBy":"%s"}]}""".formatted(this.name, UUID.randomUUID(), due,
+				endOfPeriod);
+
+		assertThat(Http.post(lockService.uri("/api/v1/task-runs"), report).status()).isEqualTo(204);
+
+		awaitResults("rate", "SUCCEEDED");
+		assertThat(task("rate").path("overdue").asBoolean()).isEqualTo(hasPeriodEnded);
+	}
+
 	@Test
 	void aDirectCallIsNoRun() {
 		ConfigurableApplicationContext application = start(List.of(Methods.class));

@@ -61,12 +61,14 @@ public final class TaskRun {
 	 * @param identity a text that distinguishes tasks with the same name
 	 * @param due the due time, if the task has one
 	 * @param nextDue returns the next due time as of now, if there is one
+	 * @param nextDueBy for a fixed rate, the end of the next period
 	 * @return the run, which has not begun
 	 */
 	public static TaskRun withResult(LockClient client, String name, String identity, @Nullable Instant due,
-			Supplier<@Nullable Instant> nextDue) {
+			Supplier<@Nullable Instant> nextDue, @Nullable Instant nextDueBy) {
 		TaskRun run = new TaskRun(client, name, identity, nextDue, true);
 		putIfPresent(run.description, "due", due);
+		putIfPresent(run.description, "nextDueBy", nextDueBy);
 		return run;
 	}
 

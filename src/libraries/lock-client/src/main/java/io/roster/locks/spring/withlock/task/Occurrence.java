@@ -131,8 +131,9 @@ public final class Occurrence {
 		if (this.upcomingRun == null) {
 			String className = target().method().method().getDeclaringClass().getName();
 			Instant instant = (this.due != null) ? this.due.instant() : null;
+			Instant nextDueBy = (this.due != null) ? this.due.endOfNextPeriod() : null;
 			this.upcomingRun = TaskRun.withResult(target().client(), target().locks().task(), className, instant,
-					this::nextDue);
+					this::nextDue, nextDueBy);
 		}
 		return this.upcomingRun;
 	}
