@@ -193,7 +193,7 @@ class FindingsIT {
 		client.report("Shop.mail", "FAILED", Instant.now().minusSeconds(1), 40);
 		try {
 			awaitMetric("roster_tasks_failed", (count) -> count > 0);
-			assertRow("task-failed", "The task Shop.mail of bikesvc has failed …127.0.0.1:8081.");
+			assertRow("task-failed", "The task Shop.mail of bikesvc has failed …in its run of …");
 		}
 		finally {
 			client.report("Shop.mail", "SUCCEEDED", Instant.now(), 40);
