@@ -71,6 +71,11 @@ final class RunStore implements AutoCloseable {
 		}
 	}
 
+	/** Returns a number that changes with the runs. Compare it only for equality. */
+	long revision() {
+		return this.mirror.snapshot().revision();
+	}
+
 	List<String> taskIds() {
 		return this.mirror.snapshot().children(ROOT).stream().map(Node::name).toList();
 	}

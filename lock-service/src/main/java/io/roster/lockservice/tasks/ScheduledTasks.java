@@ -157,6 +157,10 @@ public final class ScheduledTasks implements LimitSource, AutoCloseable {
 		return runs.isEmpty() ? Optional.empty() : Optional.of(new TaskHistory(runs.values()));
 	}
 
+	long storedRevision() {
+		return this.store.revision();
+	}
+
 	/** Returns the stored runs of each task, which is empty before the first read. */
 	List<TaskHistory> storedHistories() {
 		return this.store.taskIds()

@@ -30,6 +30,9 @@ class TaskMetrics {
 
 	private final TaskThread thread = new TaskThread("roster-task-metrics");
 
+	/** Confined to the thread. */
+	private long shownRevision = Long.MIN_VALUE;
+
 	TaskMetrics(ScheduledTasks tasks, MeterRegistry registry) {
 		this.tasks = tasks;
 		this.lastSuccess = new Series(MultiGauge.builder("roster.tasks.last.success")
@@ -43,6 +46,10 @@ class TaskMetrics {
 	}
 
 	private void update() {
+		long revision = this.tasks.storedRevision();
+		if (revision == this.shownRevision) {
+			return;
+		}
 		Map<Tags, Double> successes = new HashMap<>();
 		Map<Tags, Double> failures = new HashMap<>();
 		for (TaskHistory history : this.tasks.storedHistories()) {
@@ -57,6 +64,7 @@ class TaskMetrics {
 		}
 		this.lastSuccess.set(successes);
 		this.failed.set(failures);
+		this.shownRevision = revision;
 	}
 
 	@PreDestroy

@@ -1,6 +1,8 @@
 package io.roster.acceptance;
 
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.UUID;
 
 import org.junit.jupiter.api.Tag;
@@ -9,6 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 import tools.jackson.databind.JsonNode;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 /**
  * Registry server, lock service and ZooKeeper in one process with one port.
@@ -25,7 +28,7 @@ class RosterServerIT {
 	private final int clientPort = FreePorts.next();
 
 	@Test
-	void instancesAndLocksSurviveAKilledProcess() {
+	void instancesLocksAndRunsSurviveAKilledProcess() {
 		String lease = "/api/v1/locks/invoice-42/leases/" + UUID.randomUUID();
 		JsonNode held;
 		try (RunningApplication server = launch().awaitReady()) {
@@ -33,6 +36,10 @@ class RosterServerIT {
 					"{\"address\":\"127.0.0.1\",\"port\":9001,\"ttl\":\"10m\"}");
 			assertThat(registered.status()).as(registered.body()).isEqualTo(201);
 			held = acquire(server, lease);
+			Http.Answer reported = Http.post(server.uri("/api/v1/task-runs"), """
+					{"runs":[{"task":"close","name":"Billing.close","id":"%s","result":"FAILED","start":"%s"}]}"""
+				.formatted(UUID.randomUUID(), Instant.now()));
+			assertThat(reported.status()).as(reported.body()).isEqualTo(204);
 			server.kill();
 		}
 		try (RunningApplication server = launch().awaitReady()) {
@@ -45,6 +52,8 @@ class RosterServerIT {
 			assertThat(Http.get(server.uri("/v3/api-docs/locks")).body()).contains("/api/v1/multi-locks");
 			assertThat(Http.get(server.uri("/actuator/prometheus")).body()).contains("roster_locks_held 1.0",
 					"roster_discovery_");
+			await().atMost(Duration.ofSeconds(30))
+				.until(() -> Http.get(server.uri("/api/v1/tasks/close")).json().has("failure"));
 			server.stop();
 		}
 	}
