@@ -8,7 +8,6 @@ import io.roster.locks.client.LeaseLostException;
 import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
 import lombok.extern.slf4j.Slf4j;
-import org.jspecify.annotations.Nullable;
 
 import org.springframework.dao.DataAccessException;
 import org.springframework.http.HttpStatus;
@@ -19,7 +18,8 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.RestControllerAdvice;
 
 /**
- * Translates lock, fencing and database exceptions into problem details (RFC 9457).
+ * Translates lock, fencing and database exceptions into problem details (RFC 9457). The
+ * message of a lock's exception stays in the log, because it names internal hosts.
  */
 @Slf4j
 @RestControllerAdvice
@@ -56,8 +56,9 @@ class ProblemAdvice extends PlainProblemAdvice {
 	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onLockTimeout(LockTimeoutException ex) {
+		log.info("A bike could not be rented: {}", ex.getMessage());
 		return retryLater("lock-busy", "Others are renting this bike",
-				ex.getMessage() + ". Try again, or wait longer: \"wait\" takes up to 30 s.");
+				"Try again, or wait longer: \"wait\" takes up to 30 s.");
 	}
 
 	/**
@@ -65,7 +66,8 @@ class ProblemAdvice extends PlainProblemAdvice {
 	 */
 	@ExceptionHandler
 	ResponseEntity<Object> onLockExpired(LeaseLostException ex) {
-		return retryLater("lock-expired", "The lock did not last", ex.getMessage());
+		log.warn("A rental has lost its lock: {}", ex.getMessage());
+		return retryLater("lock-expired", "The lock did not last", "GET /bikes shows whether the bike was rented.");
 	}
 
 	/**
@@ -74,11 +76,10 @@ class ProblemAdvice extends PlainProblemAdvice {
 	@ExceptionHandler
 	ResponseEntity<Object> onLockUnavailable(LockException ex) {
 		log.warn("A bike could not be rented: {}", ex.getMessage());
-		return retryLater("lock-unavailable", "The lock service gave no lock",
-				ex.getMessage() + ". Nothing was rented; try again.");
+		return retryLater("lock-unavailable", "The lock service gave no lock", "Nothing was rented; try again.");
 	}
 
-	private static ResponseEntity<Object> retryLater(String name, String title, @Nullable String detail) {
+	private static ResponseEntity<Object> retryLater(String name, String title, String detail) {
 		ProblemDetail problem = ProblemType.describe(HttpStatus.SERVICE_UNAVAILABLE, name, title, detail);
 		return new ProblemException(problem, 1).toResponse();
 	}

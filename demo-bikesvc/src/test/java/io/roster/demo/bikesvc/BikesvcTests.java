@@ -150,6 +150,7 @@ class BikesvcTests {
 		lock.held(true);
 		HttpResponse<String> refused = rent("3", "{\"rider\":\"ann\",\"wait\":\"0s\"}");
 		assertProblem(refused, 503, "lock-busy");
+		assertThat(refused.body()).doesNotContain("internal-host");
 		assertThat(refused.headers().firstValue("Retry-After")).isPresent();
 		assertThat(rider("3")).isEmpty();
 	}

@@ -76,7 +76,8 @@ final class OneLock implements AutoCloseable {
 
 	private String acquired(int status) {
 		return (status == 200) ? "{\"state\":\"HELD\",\"fencingToken\":\"" + this.token + "\",\"expiresInMs\":9000}"
-				: "{\"type\":\"urn:roster:problem:lock-held\",\"title\":\"held\",\"detail\":\"by another\"}";
+				: "{\"type\":\"urn:roster:problem:lock-held\",\"title\":\"held\",\"detail\":\"by another\","
+						+ "\"holders\":[{\"lock\":\"bike\",\"owner\":\"7@internal-host\",\"sinceMs\":5}]}";
 	}
 
 	@Override
