@@ -2,8 +2,10 @@ package io.roster.lockservice.tasks;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
@@ -52,6 +55,9 @@ final class RunStore implements AutoCloseable {
 
 	private static final int REPLY_TIMEOUT_SECONDS = 10;
 
+	/** A larger transaction replaces no further task, to stay below ZooKeeper's 1 MB. */
+	private static final int MAX_CHANGES_TO_REPLACE = 1000;
+
 	private final Mirror mirror;
 
 	private final int maxTasks;
@@ -80,6 +86,27 @@ final class RunStore implements AutoCloseable {
 		return this.mirror.snapshot().children(ROOT).stream().map(Node::name).toList();
 	}
 
+	/** Returns the tasks that do not give their place to a new task. */
+	List<String> idsOfTasksWithResults() {
+		Snapshot snapshot = this.mirror.snapshot();
+		return snapshot.children(ROOT)
+			.stream()
+			.map(Node::name)
+			.filter((task) -> !lacksResults(snapshot, task))
+			.toList();
+	}
+
+	/**
+	 * Such a task is the name of a lock of ShedLock. An application can make up any
+	 * number of these, such as one for each order.
+	 */
+	private boolean lacksResults(Snapshot snapshot, String task) {
+		return snapshot.children(path(task))
+			.stream()
+			.allMatch(
+					(node) -> parse(task, node).filter((each) -> each.run().result() == Run.Result.ENDED).isPresent());
+	}
+
 	/** Returns the runs by their ids, without znodes that are no runs. */
 	Map<String, TaskRun> runsOf(String task) {
 		return runsOf(this.mirror.snapshot(), task);
@@ -88,14 +115,18 @@ final class RunStore implements AutoCloseable {
 	private Map<String, TaskRun> runsOf(Snapshot snapshot, String task) {
 		Map<String, TaskRun> runs = new HashMap<>();
 		for (Node node : snapshot.children(path(task))) {
-			this.parsed.computeIfAbsent(node, (_) -> TaskRun.parse(task, node.name(), node.data()))
-				.ifPresent((run) -> runs.put(node.name(), run));
+			parse(task, node).ifPresent((run) -> runs.put(node.name(), run));
 		}
 		return runs;
 	}
 
+	private Optional<TaskRun> parse(String task, Node node) {
+		return this.parsed.computeIfAbsent(node, (_) -> TaskRun.parse(task, node.name(), node.data()));
+	}
+
 	/**
-	 * Stores runs in one transaction. A run that is already stored changes nothing.
+	 * Stores runs in one transaction. A run that is already stored changes nothing. At
+	 * the limit, a new task replaces one without results.
 	 * @return the ids of the tasks that were left out, because there are too many
 	 */
 	Set<String> add(List<TaskRun> runs) {
@@ -106,13 +137,19 @@ final class RunStore implements AutoCloseable {
 			refused.clear();
 			List<Op> changes = new ArrayList<>();
 			int room = this.maxTasks - snapshot.children(ROOT).size();
+			Iterator<Node> replaceable = replaceableTasks(snapshot, byTask.keySet()).iterator();
 			for (Map.Entry<String, List<TaskRun>> task : byTask.entrySet()) {
 				if (snapshot.node(path(task.getKey())).isEmpty()) {
-					if (room <= 0) {
+					if (room > 0) {
+						room--;
+					}
+					else if (changes.size() < MAX_CHANGES_TO_REPLACE && replaceable.hasNext()) {
+						changes.addAll(deleteTree(snapshot, replaceable.next().path()));
+					}
+					else {
 						refused.add(task.getKey());
 						continue;
 					}
-					room--;
 					changes.add(create(znodes, path(task.getKey()), new byte[0]));
 				}
 				changes.addAll(planRuns(snapshot, znodes, task.getKey(), task.getValue()));
@@ -120,6 +157,15 @@ final class RunStore implements AutoCloseable {
 			return changes;
 		});
 		return refused;
+	}
+
+	/** A name that was used once goes before one that recurs, and then the older one. */
+	private Stream<Node> replaceableTasks(Snapshot snapshot, Set<String> written) {
+		return snapshot.children(ROOT)
+			.stream()
+			.filter((task) -> !written.contains(task.name()) && lacksResults(snapshot, task.name()))
+			.sorted(Comparator.comparingInt((Node task) -> snapshot.children(task.path()).size())
+				.thenComparingLong(Node::czxid));
 	}
 
 	private List<Op> planRuns(Snapshot snapshot, Znodes znodes, String task, List<TaskRun> added) {

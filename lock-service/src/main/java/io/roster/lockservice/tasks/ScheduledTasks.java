@@ -161,9 +161,9 @@ public final class ScheduledTasks implements LimitSource, AutoCloseable {
 		return this.store.revision();
 	}
 
-	/** Returns the stored runs of each task, which is empty before the first read. */
+	/** Returns the stored runs of each task with results, once they have been read. */
 	List<TaskHistory> storedHistories() {
-		return this.store.taskIds()
+		return this.store.idsOfTasksWithResults()
 			.stream()
 			.flatMap((id) -> history(this.store.runsOf(id), List.of()).stream())
 			.toList();
@@ -223,7 +223,7 @@ public final class ScheduledTasks implements LimitSource, AutoCloseable {
 
 	@Override
 	public List<LimitUsage> limitUsage() {
-		return List.of(TASKS.usage(null, null, this.store.taskIds().size(), this.maxTasks));
+		return List.of(TASKS.usage(null, null, this.store.idsOfTasksWithResults().size(), this.maxTasks));
 	}
 
 	@Override

@@ -223,7 +223,7 @@ class ScheduledTasksTests {
 	@Test
 	void atTheLimitOnlyNewTasksAreLeftOut() {
 		List<Map<String, Object>> runs = IntStream.range(0, MAX_TASKS)
-			.mapToObj((i) -> with(run("ENDED", 0), "task", "task-" + i))
+			.mapToObj((i) -> with(run("SUCCEEDED", 0), "task", "task-" + i))
 			.toList();
 		assertThat(this.first.send(runs).join()).isEmpty();
 
@@ -232,6 +232,21 @@ class ScheduledTasksTests {
 
 		assertThat(this.first.tasks.find("task-0").orElseThrow().runs()).hasSize(2);
 		assertThat(this.first.tasks.limitUsage().getFirst().fraction()).isOne();
+	}
+
+	@Test
+	void namesWithoutResultsGiveTheirPlacesToNewTasks() {
+		this.first.report(with(run("ENDED", 0), "task", "nightly"), with(run("ENDED", 1), "task", "nightly"));
+		for (int order = 9; order > 0; order--) {
+			this.first.report(with(run("ENDED", 2), "task", "order-" + order));
+		}
+		assertThat(this.first.tasks.limitUsage().getFirst().used()).isZero();
+
+		this.first.report(run("FAILED", 3));
+
+		assertThat(this.first.tasks.list()).map(Task::id).containsExactlyInAnyOrder(TASK, "nightly", "order-1");
+		assertThat(this.first.tasks.limitUsage().getFirst().used()).isOne();
+		assertThat(this.first.tasks.storedHistories()).map((history) -> history.newest().task()).containsExactly(TASK);
 	}
 
 	@Test
