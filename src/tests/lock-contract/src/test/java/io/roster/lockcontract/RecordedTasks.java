@@ -2,6 +2,9 @@ package io.roster.lockcontract;
 
 import java.net.URI;
 import java.nio.file.Path;
+import java.time.Clock;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -12,6 +15,7 @@ import io.roster.locks.Mode;
 import io.roster.locks.spring.WithLock;
 import reactor.core.publisher.Mono;
 
+import org.springframework.context.annotation.Bean;
 import org.springframework.core.env.SimpleCommandLinePropertySource;
 import org.springframework.resilience.annotation.EnableResilientMethods;
 import org.springframework.resilience.annotation.Retryable;
@@ -19,6 +23,7 @@ import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
@@ -151,6 +156,27 @@ final class RecordedTasks {
 		@Scheduled(fixedRateString = "1h")
 		@WithLock(value = "${lock}-5", mode = Mode.SHARED)
 		void shared() {
+		}
+
+	}
+
+	/** A cron on a scheduler whose clock is four hours ahead of the JVM's zone. */
+	@EnableScheduling
+	static class OtherZone {
+
+		static final Clock CLOCK = Clock
+			.system(ZoneOffset.ofTotalSeconds(OffsetDateTime.now().getOffset().getTotalSeconds() + 4 * 3600));
+
+		@Bean
+		static ThreadPoolTaskScheduler taskScheduler() {
+			ThreadPoolTaskScheduler scheduler = new ThreadPoolTaskScheduler();
+			scheduler.setClock(CLOCK);
+			return scheduler;
+		}
+
+		@Scheduled(cron = "* * ${hours} * * *")
+		@WithLock("${lock}")
+		void run() {
 		}
 
 	}

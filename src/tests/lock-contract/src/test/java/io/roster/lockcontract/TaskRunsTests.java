@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.LocalTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +20,7 @@ import io.roster.lockcontract.RecordedTasks.Commits;
 import io.roster.lockcontract.RecordedTasks.Gated;
 import io.roster.lockcontract.RecordedTasks.Impatient;
 import io.roster.lockcontract.RecordedTasks.Methods;
+import io.roster.lockcontract.RecordedTasks.OtherZone;
 import io.roster.lockcontract.RecordedTasks.Retries;
 import io.roster.lockcontract.RecordedTasks.Schedules;
 import io.roster.lockcontract.RecordedTasks.TransactionAroundTheLock;
@@ -154,6 +156,17 @@ class TaskRunsTests {
 
 		awaitResults("rate", "SUCCEEDED");
 		assertThat(task("rate").path("overdue").asBoolean()).isEqualTo(hasPeriodEnded);
+	}
+
+	@Test
+	void aCronIsDueAgainInTheZoneOfItsScheduler() {
+		int hour = LocalTime.now(OtherZone.CLOCK).getHour();
+		start(List.of(OtherZone.class), "hours=%d,%d".formatted(hour, (hour + 1) % 24));
+
+		JsonNode task = Conditions.await("a success")
+			.until(() -> task("OtherZone.run"), (each) -> each.has("lastSuccess"));
+
+		assertThat(time(task, "nextDue")).isBefore(Instant.now().plus(Duration.ofMinutes(1)));
 	}
 
 	@Test

@@ -59,10 +59,11 @@ final class DueTimeScheduler implements TaskScheduler {
 		ScheduledFuture<?> schedule = this.scheduler.schedule(locked, (context) -> {
 			Instant due = trigger.nextExecution(context);
 			if (due != null) {
-				Instant next = nextExecution(trigger, due, due);
+				Clock clock = context.getClock();
+				Function<Instant, @Nullable Instant> nextStart = (end) -> nextExecution(trigger, clock, due, end);
+				Instant next = nextStart.apply(due);
 				Instant waitUntil = Objects.requireNonNullElse(next, due.plus(TaskClaims.RETENTION));
-				dueTimes
-					.add(new DueTime(due, next, Duration.ZERO, waitUntil, (end) -> nextExecution(trigger, due, end)));
+				dueTimes.add(new DueTime(due, next, Duration.ZERO, waitUntil, nextStart));
 			}
 			return due;
 		});
@@ -70,8 +71,11 @@ final class DueTimeScheduler implements TaskScheduler {
 		return schedule;
 	}
 
-	private static @Nullable Instant nextExecution(Trigger trigger, Instant due, Instant end) {
-		return trigger.nextExecution(new SimpleTriggerContext(due, due, end));
+	/** A cron without a zone uses the zone of the clock. */
+	private static @Nullable Instant nextExecution(Trigger trigger, Clock clock, Instant due, Instant end) {
+		SimpleTriggerContext context = new SimpleTriggerContext(clock);
+		context.update(due, due, end);
+		return trigger.nextExecution(context);
 	}
 
 	@Override
