@@ -12,6 +12,13 @@ import './messages.js';
 /** Returns the suffix of a lock's name, which distinguishes tasks with the same name. */
 const hashOf = (lock) => lock.slice(lock.lastIndexOf(':') + 1);
 
+/** Returns the names of the claims of a recorded task, if it is shared or its application's own. */
+export function claimNames({ name, application = '' }) {
+  // The lock client encodes the application like the value of a form.
+  const encoded = new URLSearchParams({ '': application }).toString().slice(1);
+  return [name, `${encoded}:${name}`];
+}
+
 function renderApplication(application) {
   if (!application) {
     return nothing;

@@ -5,8 +5,9 @@ import { formatTime, t } from '../i18n.js';
 import { apiPath, callApi } from '../api.js';
 import { openDialog, renderReasonField } from '../dialog.js';
 import { link, navigateTo } from '../router.js';
-import { displayLockName, liveData } from '../model.js';
+import { liveData } from '../model.js';
 import { hasRole } from '../session.js';
+import { claimNames } from '../locks/claims.js';
 import { listedClaims } from '../locks/locks.js';
 import {
   describeResult,
@@ -46,12 +47,13 @@ function askToForget(task) {
 }
 
 /** Links to the lock with the task's claims, or to a search if that lock is not certain. */
-function renderClaimsLink({ name, lastRun }) {
+function renderClaimsLink({ name, application, lastRun }) {
   // ShedLock makes no claims, and its runs have no due time.
   if (!lastRun.due) {
     return nothing;
   }
-  const locks = listedClaims().filter(({ task }) => displayLockName(task.name) === name);
+  const names = claimNames({ name, application });
+  const locks = listedClaims().filter(({ task }) => names.includes(task.name));
   const href = locks.length === 1 ? link('locks', [locks[0].name]) : link('locks', [], { q: name });
   return html`<a href=${href}>${t('claim.title')}</a>`;
 }

@@ -5,7 +5,7 @@ import { t } from '../i18n.js';
 import { fieldValue } from '../focus.js';
 import { link, replaceRoute } from '../router.js';
 import { displayLockName } from '../model.js';
-import { renderTasksCard } from '../locks/claims.js';
+import { claimNames, renderTasksCard } from '../locks/claims.js';
 import { listedClaims } from '../locks/locks.js';
 import { TaskReader } from './reader.js';
 import { PAGE_SIZE, renderTaskTable, renderWhenRead, worstFirst } from './table.js';
@@ -82,10 +82,9 @@ function renderUnrecorded(query) {
   if (reader.tasks === null && reader.error?.status !== 404) {
     return nothing;
   }
-  const recorded = new Set(reader.tasks?.map(({ name }) => name));
+  const recorded = new Set(reader.tasks?.flatMap(claimNames));
   const claims = listedClaims().filter(({ task, application }) => {
-    const name = displayLockName(task.name);
-    return !recorded.has(name) && hasAllWords(query, name, application);
+    return !recorded.has(task.name) && hasAllWords(query, displayLockName(task.name), application);
   });
   return renderTasksCard(claims, claims.length, t('task.unrecorded'));
 }

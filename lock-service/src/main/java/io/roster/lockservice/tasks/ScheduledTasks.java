@@ -134,12 +134,20 @@ public final class ScheduledTasks implements LimitSource, AutoCloseable {
 		Instant now = this.clock.instant();
 		Map<String, List<LockSummary>> claims = this.locks.claimedTasks()
 			.stream()
-			.collect(Collectors.groupingBy((lock) -> Objects.requireNonNull(lock.task()).name()));
+			.collect(Collectors.groupingBy(ScheduledTasks::nameInRuns));
 		return ids.stream()
 			.flatMap((id) -> history(this.store.runsOf(id), running.getOrDefault(id, List.of())).stream())
 			.map((history) -> history.toTask(claims.getOrDefault(history.newest().name(), List.of()), now))
 			.sorted(BY_APPLICATION_AND_NAME)
 			.toList();
+	}
+
+	/**
+	 * The claims of an application's own task have the name {@code <application>:<task>}.
+	 */
+	private static String nameInRuns(LockSummary claims) {
+		String name = Objects.requireNonNull(claims.task()).name();
+		return name.substring(name.lastIndexOf(':') + 1);
 	}
 
 	private Map<String, List<TaskRun>> runningByTask() {

@@ -187,19 +187,20 @@ class ScheduledTasksTests {
 		assertThat(task.overdue()).isFalse();
 	}
 
-	@Test
-	void aTaskIsOverdueWithoutAClaimOfItsApplication() {
+	@ParameterizedTest
+	@ValueSource(strings = { "Billing.close", "billing:Billing.close" })
+	void aTaskIsOverdueWithoutAClaimOfItsApplication(String claimed) {
 		Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 		this.first.report(with(run("SUCCEEDED", 0), "nextDue", due.plus(Duration.ofDays(30))),
 				with(run("SUCCEEDED", 1), "nextDue", due));
 		assertThat(this.first.task()).returns(due, Task::nextDue).returns(false, Task::overdue);
 
 		this.passed = Duration.ofMinutes(2);
-		this.first.claim("billing", at(1));
-		this.first.claim("shipping", due);
+		this.first.claim(claimed, "billing", at(1));
+		this.first.claim(claimed, "shipping", due);
 		assertThat(this.first.task().overdue()).isTrue();
 
-		this.first.claim("billing", due);
+		this.first.claim(claimed, "billing", due);
 		assertThat(this.first.task().overdue()).isFalse();
 	}
 
@@ -364,10 +365,10 @@ class ScheduledTasksTests {
 			return id;
 		}
 
-		void claim(String application, Instant due) {
+		void claim(String task, String application, Instant due) {
 			this.locks
-				.acquire(new AcquireRequest("task:Billing.close:%08x".formatted(application.hashCode()),
-						UUID.randomUUID(), due.toString(), Mode.SHARED, HOUR, Duration.ZERO,
+				.acquire(new AcquireRequest("task:%s:%08x".formatted(task, application.hashCode()), UUID.randomUUID(),
+						due.toString(), Mode.SHARED, HOUR, Duration.ZERO,
 						Map.of(AcquireRequest.APPLICATION, application), null))
 				.join();
 		}

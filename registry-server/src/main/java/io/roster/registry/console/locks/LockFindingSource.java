@@ -1,5 +1,7 @@
 package io.roster.registry.console.locks;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
@@ -8,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.Finding.Level;
@@ -149,9 +152,7 @@ class LockFindingSource implements FindingSource {
 
 	/** Counts the tasks with recorded runs, and those that have only a claim. */
 	private static int countTasks(JsonNode tasks, JsonNode locks) {
-		Set<String> recorded = tasks.valueStream()
-			.map((task) -> task.path("name").asString())
-			.collect(Collectors.toSet());
+		Set<String> recorded = tasks.valueStream().flatMap(LockFindingSource::claimNames).collect(Collectors.toSet());
 		List<String> claimed = locks.path("locks")
 			.valueStream()
 			.filter((lock) -> lock.has("task"))
@@ -159,6 +160,13 @@ class LockFindingSource implements FindingSource {
 			.toList();
 		int onlyClaimed = (int) claimed.stream().filter((name) -> !recorded.contains(name)).count();
 		return Math.max(tasks.size() + onlyClaimed, locks.at("/all/tasks").asInt(claimed.size()));
+	}
+
+	/** Returns the names of a task's claims, if it is shared or its application's own. */
+	private static Stream<String> claimNames(JsonNode task) {
+		String name = task.path("name").asString();
+		String application = URLEncoder.encode(task.path("application").asString(""), StandardCharsets.UTF_8);
+		return Stream.of(name, application + ":" + name);
 	}
 
 	private static int sum(List<JsonNode> locks, String field) {

@@ -134,7 +134,7 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 
 	/** A task has only a claim if its client or the lock service records no runs. */
 	private static List<String> taskLines(List<RecordedTask> recorded, TaskReport claims) {
-		Set<String> names = recorded.stream().map(RecordedTask::name).collect(Collectors.toSet());
+		Set<String> names = recorded.stream().flatMap(RecordedTask::claimNames).collect(Collectors.toSet());
 		List<String> all = Stream
 			.concat(recorded.stream().sorted(RecordedTask.WORST_FIRST).map(RecordedTask::line),
 					claims.tasks().stream().filter((claim) -> !names.contains(claim.name())).map(TaskReport.Task::line))

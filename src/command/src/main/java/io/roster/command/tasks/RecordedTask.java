@@ -1,9 +1,12 @@
 package io.roster.command.tasks;
 
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
@@ -38,8 +41,15 @@ public record RecordedTask(JsonObject json, Instant now) {
 		return this.json.getString("id");
 	}
 
-	public String name() {
+	String name() {
 		return this.json.getString("name");
+	}
+
+	/**
+	 * Returns the names of the task's claims, if it is shared or its application's own.
+	 */
+	public Stream<String> claimNames() {
+		return Stream.of(name(), URLEncoder.encode(application(), StandardCharsets.UTF_8) + ":" + name());
 	}
 
 	String application() {

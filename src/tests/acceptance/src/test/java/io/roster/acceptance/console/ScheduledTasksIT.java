@@ -28,6 +28,9 @@ class ScheduledTasksIT {
 
 	private static final String LONG = "task:" + "Settlement".repeat(8) + "." + "reconciles".repeat(8) + ":89abcdef";
 
+	/** The claims of a task that belongs to its application, as it does by default. */
+	private static final String OWN_MAIL = "task:bikesvc:Shop.mail:0123abcd";
+
 	private static final String DUE = "2020-06-15T04:00:00Z";
 
 	private static final String WRONG = "2999-06-15T04:00:00Z";
@@ -53,7 +56,7 @@ class ScheduledTasksIT {
 			InstalledCommand command = new InstalledCommand(this.folder, uri);
 			checkCommand(command);
 
-			locks.claim(MAIL, DUE);
+			locks.claim(OWN_MAIL, DUE);
 			locks.report("Shop.mail", "SUCCEEDED", Instant.now().minusSeconds(30), 2000);
 			locks.report("Shop.mail", "FAILED", Instant.now().minusSeconds(20), 120);
 			locks.report("Shop.mail", "SKIPPED", Instant.now().minusSeconds(10), 0);
@@ -125,6 +128,9 @@ class ScheduledTasksIT {
 			assertThat(console.width()).isLessThanOrEqualTo(360);
 			assertThat(console.findings()).isEmpty();
 		}
+		console.show("tasks");
+		assertThat(console.main().locator(".tasks tbody tr")).hasCount(1);
+		console.show("tasks/Shop.mail");
 		assertThat(console.row("skipped")).containsText("The lock was held by <i>ann</i>.");
 		assertThat(console.row("java.io.IOException").locator("a")).hasAttribute("href",
 				"#/services/bikesvc/127.0.0.1%3A8081");
