@@ -48,13 +48,13 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	}
 
 	/**
-	 * Compares a file with the stored values of all profiles, and lists every stored
-	 * property that the file lacks as a deletion.
+	 * Compares a file with the stored values of all selected profiles, and lists every
+	 * stored property that the file lacks as a deletion.
 	 */
 	static DiffView compareWithPruning(String application, ConfigFile file, ConfigSnapshot config) {
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
-		profiles.addAll(storedProfiles(application, config));
+		storedProfiles(application, config).stream().filter(file::isSelected).forEach(profiles::add);
 		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), null, null, application);
 		for (String name : profiles) {
 			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), config, (key) -> true);

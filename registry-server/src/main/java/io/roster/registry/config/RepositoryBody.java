@@ -29,7 +29,7 @@ record RepositoryBody(@Schema(
 	FilesBody withSharedFiles(FilesBody own) {
 		Map<String, String> files = new HashMap<>(Objects.requireNonNullElse(this.shared, Map.of()));
 		files.putAll(Objects.requireNonNullElse(own.files(), Map.of()));
-		return new FilesBody(files, own.prune());
+		return new FilesBody(files, own.prune(), own.profiles());
 	}
 
 }

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -125,7 +126,8 @@ class StepController {
 		Author author = Author.of(request, null);
 		return Tasks.withCause(Tasks.withTimeout(this.tree.read()).thenApplyAsync((config) -> {
 			ConfigSnapshot whole = config.requireWhole();
-			RepositoryDiffView view = new RepositoryDiffView(new LinkedHashMap<>(), new LinkedHashMap<>());
+			RepositoryDiffView view = new RepositoryDiffView(new LinkedHashMap<>(), new LinkedHashMap<>(),
+					new TreeSet<>());
 			long size = 0;
 			for (Map.Entry<String, FilesBody> application : applications.entrySet()) {
 				FilesBody files = body.withSharedFiles(application.getValue());
@@ -148,6 +150,7 @@ class StepController {
 			DiffView diff = compare(application, files, body, config);
 			this.writer.validate(diff.toEdits(application), author);
 			view.applications().put(application, diff);
+			view.profiles().addAll(files.values().foundProfiles());
 			return expansion.size() + diff.sizeOfReplacedValues();
 		}
 		catch (InvalidRequestException ex) {

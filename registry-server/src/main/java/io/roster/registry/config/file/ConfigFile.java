@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -66,13 +67,19 @@ public final class ConfigFile {
 
 	private final EarlierKeys keysByList = new EarlierKeys();
 
+	private final Set<String> foundProfiles = new TreeSet<>();
+
 	private final Expansion expansion;
+
+	private final Predicate<String> selectedProfiles;
 
 	/**
 	 * Creates a file without values, to be filled with {@link #append}.
+	 * @param selectedProfiles tests whether the files and documents of a profile count
 	 */
-	ConfigFile(Expansion expansion) {
+	ConfigFile(Expansion expansion, Predicate<String> selectedProfiles) {
 		this.expansion = expansion;
+		this.selectedProfiles = selectedProfiles;
 	}
 
 	/**
@@ -84,7 +91,7 @@ public final class ConfigFile {
 	 * that Roster cannot store
 	 */
 	public static ConfigFile read(String text, @Nullable FileFormat format) {
-		ConfigFile file = new ConfigFile(new Expansion());
+		ConfigFile file = new ConfigFile(new Expansion(), (profile) -> true);
 		file.append("", text, format, NO_PROFILE);
 		if (!file.problems.isEmpty()) {
 			FileProblem first = file.problems.get(0);
@@ -99,6 +106,21 @@ public final class ConfigFile {
 	 */
 	public Map<String, Map<String, String>> profiles() {
 		return this.profiles;
+	}
+
+	/**
+	 * Returns the profiles that the files and their documents name, selected or not.
+	 */
+	public Set<String> foundProfiles() {
+		return this.foundProfiles;
+	}
+
+	/**
+	 * Returns whether the values of a profile count. Those of {@link #NO_PROFILE} always
+	 * do.
+	 */
+	public boolean isSelected(String profile) {
+		return profile.equals(NO_PROFILE) || this.selectedProfiles.test(profile);
 	}
 
 	/**
@@ -119,6 +141,12 @@ public final class ConfigFile {
 	 */
 	void append(String name, String text, @Nullable FileFormat format, String fileProfile) {
 		this.expansion.add(Expansion.ENTRY_SIZE);
+		if (!fileProfile.equals(NO_PROFILE)) {
+			this.foundProfiles.add(fileProfile);
+		}
+		if (!isSelected(fileProfile)) {
+			return;
+		}
 		try {
 			for (PropertySource<?> document : parse(text, format)) {
 				appendDocument(name, document, fileProfile);
@@ -330,7 +358,12 @@ public final class ConfigFile {
 	}
 
 	private List<String> addDocument(Map<String, String> document, String fileProfile) {
-		List<String> active = resolveProfiles(fileProfile, extractProfiles(document));
+		List<String> named = resolveProfiles(fileProfile, extractProfiles(document));
+		this.foundProfiles.addAll(named);
+		List<String> active = named.stream().filter(this::isSelected).toList();
+		if (active.isEmpty() && !named.isEmpty()) {
+			return List.of();
+		}
 		List<String> targetProfiles = active.isEmpty() ? List.of(NO_PROFILE) : active;
 		// The parser has counted the values for the first profile.
 		for (String profile : targetProfiles.subList(1, targetProfiles.size())) {

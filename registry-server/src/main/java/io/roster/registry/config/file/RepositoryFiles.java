@@ -23,6 +23,8 @@ public final class RepositoryFiles {
 
 	private final String application;
 
+	private final Predicate<String> selectedProfiles;
+
 	private final List<Source> ownFiles = new ArrayList<>();
 
 	private final List<Source> sharedFiles = new ArrayList<>();
@@ -36,12 +38,15 @@ public final class RepositoryFiles {
 	 * parses them.
 	 * @param application the name of the application, without a profile
 	 * @param texts the content of each file, by file name
+	 * @param selectedProfiles tests whether the files and documents of a profile count
 	 * @param expansion counts what the files expand to
 	 * @throws InvalidRequestException if a file has an unknown extension or belongs to
 	 * another application, if the application has no file, or if the files expand too far
 	 */
-	public RepositoryFiles(String application, Map<String, String> texts, Expansion expansion) {
+	public RepositoryFiles(String application, Map<String, String> texts, Predicate<String> selectedProfiles,
+			Expansion expansion) {
 		this.application = application;
+		this.selectedProfiles = selectedProfiles;
 		texts.forEach(this::add);
 		if (this.ownFiles.isEmpty()) {
 			throw invalid("files has no file of %s, such as %s.yml.".formatted(application, application));
@@ -137,14 +142,14 @@ public final class RepositoryFiles {
 			.formatted(key, this.application, profile, loser, winner, this.application, profile);
 	}
 
-	private static ConfigFile mergeProfileFiles(List<Source> sources) {
+	private ConfigFile mergeProfileFiles(List<Source> sources) {
 		return merge(sources.stream().filter(Source::hasProfile).toList(), new Expansion());
 	}
 
-	private static ConfigFile merge(List<Source> sources, Expansion expansion) {
+	private ConfigFile merge(List<Source> sources, Expansion expansion) {
 		Comparator<Source> priority = Comparator.comparing(Source::profile)
 			.thenComparingInt((source) -> EXTENSIONS.indexOf(source.extension()));
-		ConfigFile merged = new ConfigFile(expansion);
+		ConfigFile merged = new ConfigFile(expansion, this.selectedProfiles);
 		for (Source source : sources.stream().sorted(priority).toList()) {
 			merged.append(source.name(), source.text(), source.format(), source.profile());
 		}

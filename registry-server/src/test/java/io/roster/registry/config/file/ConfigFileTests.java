@@ -159,7 +159,8 @@ class ConfigFileTests {
 		String text = "text: &text " + "x".repeat(60_000) + "\n" + lines(40, "k%d: *text\n");
 		assertThat(ConfigFile.read(text, null).valuesOf("")).hasSize(41);
 		assertThatExceptionOfType(InvalidRequestException.class)
-			.isThrownBy(() -> new RepositoryFiles("a", Map.of("a.yml", text, "a-dev.yml", text), new Expansion()))
+			.isThrownBy(() -> new RepositoryFiles("a", Map.of("a.yml", text, "a-dev.yml", text), (profile) -> true,
+					new Expansion()))
 			.withMessageContaining("4 MB");
 	}
 

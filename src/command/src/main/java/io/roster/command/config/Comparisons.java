@@ -7,10 +7,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.terminal.Failure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Has the server compare the files of many applications with the stored values, in few
@@ -23,6 +26,10 @@ final class Comparisons {
 
 	private final Api api;
 
+	private final @Nullable List<String> selectedProfiles;
+
+	private final Set<String> foundProfiles = new TreeSet<>();
+
 	private final Map<String, Files> files = new LinkedHashMap<>();
 
 	private final Map<String, ConfigDiff> diffs = new HashMap<>();
@@ -33,12 +40,13 @@ final class Comparisons {
 
 	private int maxBatchSize = Integer.MAX_VALUE;
 
-	Comparisons(Api api) {
+	Comparisons(Api api, @Nullable List<String> selectedProfiles) {
 		this.api = api;
+		this.selectedProfiles = selectedProfiles;
 	}
 
 	void add(String application, Map<String, String> texts, boolean prune) {
-		this.files.put(application, new Files(texts, prune));
+		this.files.put(application, new Files(texts, prune, this.selectedProfiles));
 	}
 
 	void addProblem(String application, String reason) {
@@ -47,6 +55,11 @@ final class Comparisons {
 
 	List<String> problems() {
 		return this.problems;
+	}
+
+	/** Returns the profiles of the compared files and documents, selected or not. */
+	Set<String> foundProfiles() {
+		return this.foundProfiles;
 	}
 
 	/**
@@ -75,7 +88,8 @@ final class Comparisons {
 		Map<String, String> texts = new HashMap<>(own.texts());
 		texts.putAll(this.shared);
 		return this.api.withSecrets()
-			.change("POST", Api.path("/config/%s/files/diff", application), new Files(texts, own.prune()).toJson());
+			.change("POST", Api.path("/config/%s/files/diff", application),
+					new Files(texts, own.prune(), own.profiles()).toJson());
 	}
 
 	private List<String> nextBatch(List<String> waiting) {
@@ -124,6 +138,7 @@ final class Comparisons {
 		if (done.isEmpty()) {
 			throw new Failure(Failure.UNAVAILABLE, "the server has not compared the files of " + batch.get(0));
 		}
+		this.foundProfiles.addAll(Api.texts(answer, "profiles"));
 		for (String application : done) {
 			if (compared.has(application)) {
 				this.diffs.put(application, new ConfigDiff(application, compared.getObject(application)));
@@ -140,7 +155,7 @@ final class Comparisons {
 	}
 
 	/** The texts of an application, by file name. */
-	private record Files(Map<String, String> texts, boolean prune) {
+	private record Files(Map<String, String> texts, boolean prune, @Nullable List<String> profiles) {
 
 		long characters() {
 			return this.texts.entrySet()
@@ -150,7 +165,10 @@ final class Comparisons {
 		}
 
 		Map<String, ?> toJson() {
-			return Map.of("files", this.texts, "prune", this.prune);
+			if (this.profiles == null) {
+				return Map.of("files", this.texts, "prune", this.prune);
+			}
+			return Map.of("files", this.texts, "prune", this.prune, "profiles", this.profiles);
 		}
 
 	}

@@ -49,11 +49,11 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	private List<String> names = new ArrayList<>();
 
 	@Option(names = "--exclude", paramLabel = "FILE", split = ",",
-			description = "Names of files to ignore, such as compose.yml. Their stored values stay, also with --prune.")
+			description = "Names of files to ignore, such as compose.yml. Each must exist. Their stored values stay, also with --prune.")
 	private List<String> excluded = new ArrayList<>();
 
 	@Option(names = "--prune",
-			description = "Delete the stored values that an application's files lack, in all its profiles.")
+			description = "Delete the stored values that an application's files lack, in all selected profiles.")
 	private boolean prune;
 
 	@Option(names = "--force", description = "Let --prune delete more than half of an application's values.")
@@ -61,6 +61,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	@Option(names = "--check", description = "Only show the changes, and exit with 2 if there are any.")
 	private boolean check;
+
+	@Mixin
+	private final ProfileSelection profiles = new ProfileSelection();
 
 	@Mixin
 	private final TextReader reader = new TextReader();
@@ -80,8 +83,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names);
 		printFiles(repository);
 		Api api = createApi();
-		Comparisons comparisons = new Comparisons(api);
+		Comparisons comparisons = new Comparisons(api, this.profiles.names());
 		List<ConfigDiff> diffs = compare(comparisons, repository);
+		this.profiles.requireAmong(comparisons.foundProfiles());
+		this.profiles.describeOthers(comparisons.foundProfiles()).map(Terminal::escape).ifPresent(terminal()::print);
 		diffs.forEach((diff) -> diff.print(terminal(), null));
 		repository.warnings().forEach(terminal()::printError);
 		// No option confirms such a profile, so a pipeline would get the warning forever.
@@ -110,7 +115,10 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 
 	private void printFiles(ConfigRepository repository) {
 		List<List<String>> rows = new ArrayList<>(List.of(List.of("FILE", "APPLICATION", "PROFILE")));
-		repository.entries().forEach((entry) -> rows.add(List.of(entry.name(), entry.application(), entry.profile())));
+		for (ConfigRepository.Entry entry : repository.entries()) {
+			String profile = this.profiles.includes(entry) ? entry.profile() : entry.profile() + " (not selected)";
+			rows.add(List.of(entry.name(), entry.application(), profile));
+		}
 		terminal().printTable(rows);
 		terminal().print("");
 	}
@@ -120,7 +128,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		for (String application : repository.applications()) {
 			Map<String, String> files = readFiles(repository, application, comparisons);
 			if (!files.isEmpty()) {
-				UnreadFiles unreadFiles = new UnreadFiles(repository, application);
+				UnreadFiles unreadFiles = new UnreadFiles(repository, application, this.profiles);
 				unread.put(application, unreadFiles);
 				comparisons.add(application, files, this.prune && unreadFiles.allowPruning());
 			}
@@ -143,7 +151,9 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		for (ConfigRepository.Entry entry : repository.entries()) {
 			if (entry.application().equals(application)) {
 				try {
-					texts.put(entry.name(), this.reader.read(entry.file().toString()));
+					// The content of another environment's file stays on this machine.
+					String text = this.profiles.includes(entry) ? this.reader.read(entry.file().toString()) : "";
+					texts.put(entry.name(), text);
 				}
 				catch (Failure ex) {
 					comparisons.addProblem(application, String.valueOf(ex.getMessage()));

@@ -44,7 +44,6 @@ public final class ConfigRepository {
 
 	private final List<String> skippedFiles = new ArrayList<>();
 
-	/** The excluded files. They need not exist. */
 	private final List<Path> excludedFiles = new ArrayList<>();
 
 	private final List<Path> filesInSubfolders = new ArrayList<>();
@@ -57,7 +56,8 @@ public final class ConfigRepository {
 	 * @param excluded the names or paths of files and subfolders to ignore
 	 * @param names names that are known to be applications
 	 * @throws Failure if a folder is unreadable, there are no files, two files have the
-	 * same name, or one of the given applications has no file
+	 * same name, an excluded name matches nothing, or one of the given applications has
+	 * no file
 	 */
 	public ConfigRepository(List<Path> folders, Collection<String> excluded, Collection<String> names) {
 		List<Path> files = listFiles(folders, excluded);
@@ -90,7 +90,8 @@ public final class ConfigRepository {
 		List<Path> listed = folders.stream().map(ConfigRepository::absolute).toList();
 		List<Path> ignored = excluded.stream().map(ConfigRepository::toPath).toList();
 		ignored.stream().filter(ConfigRepository::isConfigFile).forEach(this.excludedFiles::add);
-		for (Path child : folders.stream().flatMap((folder) -> children(folder).stream()).toList()) {
+		List<Path> children = folders.stream().flatMap((folder) -> children(folder).stream()).toList();
+		for (Path child : children) {
 			String name = nameOf(child);
 			if (name.startsWith(".") || listed.contains(absolute(child))) {
 				continue;
@@ -98,8 +99,7 @@ public final class ConfigRepository {
 			if (Files.isDirectory(child) && Files.isReadable(child)) {
 				children(child).stream().filter(ConfigRepository::isConfigFile).forEach(this.filesInSubfolders::add);
 			}
-			if (ignored.stream()
-				.anyMatch((path) -> absolute(child).endsWith(path) || absolute(child).equals(absolute(path)))) {
+			if (ignored.stream().anyMatch((path) -> matches(path, child))) {
 				continue;
 			}
 			if (Files.isDirectory(child)) {
@@ -121,7 +121,23 @@ public final class ConfigRepository {
 			throw missingFile("there is no .yml, .yaml or .properties file in %s. Subfolders are not read"
 				.formatted(Names.abbreviated(folders.stream().map(Path::toString).toList())));
 		}
+		ignored.forEach((path) -> requireMatch(path, children));
 		return new ArrayList<>(files.values());
+	}
+
+	private static boolean matches(Path excluded, Path file) {
+		return absolute(file).endsWith(excluded) || absolute(file).equals(absolute(excluded));
+	}
+
+	/** After a typo, the file that was meant would be applied. */
+	private void requireMatch(Path excluded, List<Path> children) {
+		Stream<Path> files = Stream.concat(children.stream(), this.filesInSubfolders.stream());
+		if (files.noneMatch((file) -> matches(excluded, file))) {
+			String hint = excluded.toString().contains("*")
+					? ". It takes no wildcards. To leave out profiles, select the others with --profiles" : "";
+			throw new Failure(Failure.REFUSED,
+					"--exclude has '%s', but no file has this name%s".formatted(excluded, hint));
+		}
 	}
 
 	/**

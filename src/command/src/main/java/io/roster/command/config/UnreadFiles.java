@@ -22,13 +22,13 @@ final class UnreadFiles {
 
 	private final List<Entry> inSubfolders;
 
-	UnreadFiles(ConfigRepository repository, String application) {
+	UnreadFiles(ConfigRepository repository, String application, ProfileSelection profiles) {
 		List<String> readProfiles = repository.entries()
 			.stream()
 			.filter((entry) -> entry.application().equals(application))
 			.map(Entry::profile)
 			.toList();
-		for (Entry file : repository.excludedFilesOf(application)) {
+		for (Entry file : repository.excludedFilesOf(application).stream().filter(profiles::includes).toList()) {
 			if (file.profile().isEmpty() || readProfiles.contains(file.profile())) {
 				this.mixed.add(file);
 			}

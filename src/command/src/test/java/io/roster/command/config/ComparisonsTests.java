@@ -9,6 +9,8 @@ import io.roster.command.StubServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -60,6 +62,27 @@ class ComparisonsTests {
 		save(1);
 		this.server.answer(DIFF, 404, "{'type':'urn:roster:problem:not-found'}");
 		this.server.run("config", "apply", this.folder.toString()).assertFailed(1, "not older than this command");
+	}
+
+	@Test
+	void theContentOfAnUnselectedFileIsNotSent() throws Exception {
+		save(1);
+		Files.writeString(this.folder.resolve("app0-prod.yml"), "a: '{cipher}0123'");
+		this.server.answer(DIFF, "{'applications':{'app0':" + SAME + "},'profiles':['prod']}");
+		this.server.answer("GET /config", "{'applications':[]}");
+		this.server.run("config", "apply", this.folder.toString(), "--check", "--profiles", "default");
+		assertThat(this.server.lastChange().json().getObject("applications").getObject("app0").getObject("files"))
+			.containsEntry("app0.yml", "a: 1")
+			.containsEntry("app0-prod.yml", "");
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "", "," })
+	void anUnsetVariableIsRefusedAsAProfile(String profiles) throws Exception {
+		save(1);
+		this.server.answer(DIFF, "{'applications':{'app0':" + SAME + "}}");
+		this.server.run("config", "apply", this.folder.toString(), "--profiles", profiles)
+			.assertFailed(64, "--profiles has an empty name");
 	}
 
 	private void save(int applications) throws Exception {

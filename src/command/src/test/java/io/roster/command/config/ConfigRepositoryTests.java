@@ -20,9 +20,20 @@ class ConfigRepositoryTests {
 	void aHyphenBeginsAProfileOnlyAfterTheNameOfAnotherFile() throws IOException {
 		create("api-gateway.yml", "api-gateway-eu-west.properties", "application-dev.yaml", "README.md", ".git/config",
 				".gitlab-ci.yml", "compose.yml");
-		assertThat(contexts(read())).containsExactly("api-gateway,", "api-gateway,eu-west", "application,dev");
-		assertThat(read().applications()).containsExactly("application", "api-gateway");
-		assertThat(read().warnings()).isEmpty();
+		ConfigRepository repository = excluding("compose.yml");
+		assertThat(contexts(repository)).containsExactly("api-gateway,", "api-gateway,eu-west", "application,dev");
+		assertThat(repository.applications()).containsExactly("application", "api-gateway");
+		assertThat(repository.warnings()).isEmpty();
+	}
+
+	@Test
+	void anExcludedNameMustMatchAFileOrAFolder() throws IOException {
+		create("orders.yml", "orders-prod.yml", ".gitlab-ci.yml", "eu/orders-eu.yml");
+		assertThat(contexts(excluding("orders-prod.yml", ".gitlab-ci.yml", "eu/", "eu/orders-eu.yml")))
+			.containsExactly("orders,");
+		assertThatThrownBy(() -> excluding("orders-prod.yml", "orders-prod.yaml"))
+			.hasMessage("--exclude has 'orders-prod.yaml', but no file has this name");
+		assertThatThrownBy(() -> excluding("*-prod.yml")).hasMessageContaining("--exclude has '*-prod.yml'");
 	}
 
 	@Test
@@ -82,7 +93,11 @@ class ConfigRepositoryTests {
 	}
 
 	private ConfigRepository read(String... names) {
-		return new ConfigRepository(List.of(this.folder), List.of("compose.yml"), List.of(names));
+		return new ConfigRepository(List.of(this.folder), List.of(), List.of(names));
+	}
+
+	private ConfigRepository excluding(String... files) {
+		return new ConfigRepository(List.of(this.folder), List.of(files), List.of());
 	}
 
 	private static List<String> contexts(ConfigRepository repository) {

@@ -234,12 +234,58 @@ class ConfigCommandIT {
 		Files.writeString(base, "a: 1\nb: 2\nc: 3\n---\nspring.config.activate.on-profile: prod\npool: 10");
 		assertThat(apply(0, files, "--exclude", files.resolve("shop.properties").toString()))
 			.contains("shop is not pruned", "shop has these values already.");
+		assertThat(apply(1, files, "--exclude", "shop-prod.yml"))
+			.contains("'shop-prod.yml', but no file has this name");
+		Files.writeString(files.resolve("compose.yml"), "services: {}");
 		assertThat(apply(0, files, "--exclude", "shop-prod.properties,compose.yml"))
 			.contains("shop,prod stays as it is", "shop,eu stays as it is")
 			.doesNotContain("compose.yml");
 		assertThat(this.roster.output("config", "export", "shop", "--format", "properties"))
 			.contains("extra=1", "pool=50", "live=true", "vat=19")
 			.doesNotContain("old=");
+	}
+
+	@Test
+	void onlyTheSelectedProfilesAreCheckedWrittenAndPruned(@TempDir Path files) throws Exception {
+		this.roster.answering("""
+				old: 1
+				---
+				spring.config.activate.on-profile: test, prod, canary
+				old: 2
+				""").output("config", "import", "cart", "-");
+		Files.writeString(files.resolve("cart.yml"), """
+				password: s3cret
+				size: 1
+				---
+				spring.config.activate.on-profile: prod
+				token: '{cipher}0123'
+				---
+				spring.config.activate.on-profile: test | qa
+				size: 2
+				""");
+		Files.writeString(files.resolve("cart-eu.properties"),
+				"vat=19\n#---\nspring.config.activate.on-profile=eu\nzone=1");
+		Files.writeString(files.resolve("cart-us.yml"), "broken: [");
+		assertThat(apply(1, files, "--profiles", "prod")).contains("cart.yml:5: ", "cannot decrypt");
+		assertThat(apply(1, files, "--profiles", "eu,tset")).contains("'tset'",
+				"The files have eu, prod, qa, test, us");
+		assertThat(stored("cart/old")).isEqualTo("1");
+
+		assertThat(apply(0, files, "--profiles", "test,eu", "--force"))
+			.contains("us (not selected)", "Profiles that are not selected: prod, qa, us\n")
+			.doesNotContain("s3cret");
+		Map<String, List<String>> keys = Map.of("cart", List.of("password", "size"), "cart,test", List.of("size"),
+				"cart,eu", List.of("vat", "zone"), "cart,prod", List.of("old"), "cart,canary", List.of("old"));
+		for (String context : keys.keySet()) {
+			assertThat(this.client.getChildren().forPath("/config/" + context)).as(context)
+				.hasSameElementsAs(keys.get(context));
+		}
+		assertThat(this.client.checkExists().forPath("/config/cart,qa")).isNull();
+		assertThat(stored("cart/password")).isEqualTo("s3cret");
+		apply(0, files, "--profiles", "default", "--check");
+
+		Files.writeString(files.resolve("cart-canary.yml"), "");
+		assertThat(apply(2, files, "--profiles", "canary", "--check")).contains("cart,canary:\n- old=2");
 	}
 
 	@Test
