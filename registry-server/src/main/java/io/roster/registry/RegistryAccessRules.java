@@ -19,6 +19,8 @@ class RegistryAccessRules {
 
 	private static final String INSTANCES = "/api/v1/services/{name}/instances";
 
+	private static final String CONFIG = "/api/v1/config/{application}";
+
 	private static final List<String> EUREKA_APP_PATHS = List.of("/eureka/apps/{app}", "/eureka/v2/apps/{app}");
 
 	private static final List<String> CONSUL_REGISTRATION_PATHS = List.of("/service/register",
@@ -63,6 +65,15 @@ class RegistryAccessRules {
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/znodes/subtree")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/teams")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/access")
+			.requireOperatorOrGrant(HttpMethod.PUT, CONFIG + "/{key}")
+			.requireOperatorOrGrant(HttpMethod.DELETE, CONFIG + "/{key}")
+			.requireOperatorOrGrant(HttpMethod.POST, CONFIG)
+			.requireOperatorOrGrant(HttpMethod.POST, CONFIG + "/history/undo")
+			.requireOperatorOrGrant(HttpMethod.POST, CONFIG + "/history/rollback")
+			// A comparison would confirm a guess at a secret.
+			.requireOperatorOrGrant(HttpMethod.POST, CONFIG + "/file/diff")
+			.requireOperatorOrGrant(HttpMethod.POST, CONFIG + "/files/diff")
+			.requireOperatorOrGrant(HttpMethod.POST, "/api/v1/config-files/diff")
 			.largeBody(HttpMethod.POST, "/api/v1/ensemble/restore")
 			// A simulation does not change anything.
 			.require(Role.VIEWER, HttpMethod.POST, "/api/v1/ensemble/elections/simulate")

@@ -33,7 +33,8 @@ import org.springframework.web.bind.annotation.RestController;
  */
 @Tag(name = "Configuration",
 		description = "Configuration that running applications receive immediately, in the layout of "
-				+ "spring-cloud-zookeeper-config. Only an operator gets secrets, and others get a mask.")
+				+ "spring-cloud-zookeeper-config. Credentials that may configure an application need no operator role "
+				+ "to change it, and get its secrets. Others get a mask.")
 @RestController
 @RequestMapping("/api/v1/config")
 @RequiredArgsConstructor

@@ -11,6 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.roster.coordination.thread.Tasks;
+import io.roster.http.access.Caller;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.http.stream.WriterThreads;
@@ -19,6 +20,8 @@ import io.roster.registry.config.file.Expansion;
 import io.roster.registry.config.file.FileProblem;
 import io.roster.registry.config.file.RepositoryFiles;
 import io.roster.registry.shared.changes.Author;
+import io.roster.registry.shared.findings.Sentences;
+import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -123,6 +126,7 @@ class StepController {
 	CompletableFuture<RepositoryDiffView> compareRepository(@RequestBody RepositoryBody body,
 			HttpServletRequest request) {
 		Map<String, FilesBody> applications = body.requireApplications();
+		requireMayConfigure(Caller.of(request).orElseThrow(), applications.keySet());
 		Author author = Author.of(request, null);
 		return Tasks.withCause(Tasks.withTimeout(this.tree.read()).thenApplyAsync((config) -> {
 			ConfigSnapshot whole = config.requireWhole();
@@ -138,6 +142,13 @@ class StepController {
 			}
 			return view;
 		}, this.threads::execute));
+	}
+
+	private static void requireMayConfigure(Caller caller, Set<String> applications) {
+		List<String> others = applications.stream().filter((name) -> !caller.mayConfigure(name)).toList();
+		if (!others.isEmpty()) {
+			throw Problem.FORBIDDEN.exception(caller.grant().explainRefusal(Sentences.names(others, others.size())));
+		}
 	}
 
 	/** Returns the size that counts towards the limit of the request. */

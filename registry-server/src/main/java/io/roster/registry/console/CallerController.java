@@ -26,7 +26,7 @@ class CallerController {
 		Caller caller = Caller.of(request).orElseThrow();
 		String role = (caller.role() != null) ? caller.role().text() : null;
 		boolean authenticated = !caller.name().equals(Caller.ANONYMOUS);
-		return new CallerView(caller.name(), role, authenticated);
+		return new CallerView(caller.name(), role, caller.grant().names(), authenticated);
 	}
 
 }

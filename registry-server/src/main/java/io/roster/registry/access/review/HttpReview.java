@@ -76,7 +76,8 @@ record HttpReview(boolean isOpen, ServerProperties server, Binder settings) {
 	 * A configured API key. Only the hash is used, but a list can be bound only if all
 	 * properties of its elements are declared.
 	 */
-	record ApiKey(@Nullable String principal, @Nullable String role, @Nullable String hash) {
+	record ApiKey(@Nullable String principal, @Nullable String role, @Nullable String hash,
+			@Nullable List<String> applications) {
 	}
 
 }

@@ -30,7 +30,7 @@ class ZnodeSecrets {
 
 	/** Returns the znode as the caller may see it. */
 	ZnodeView show(ZnodeView znode, SecretAccess access) {
-		if (znode.data() == null || !access.masks(applicationOf(znode.path()))) {
+		if (znode.data() == null || !access.masksByRole()) {
 			return znode;
 		}
 		String text = textOf(znode.bytes());

@@ -3,6 +3,8 @@ package io.roster.registry.shared.secrets;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 
+import io.roster.http.access.ApplicationGrant;
+import io.roster.http.access.Caller;
 import io.roster.http.access.Role;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.shared.problem.Problem;
@@ -14,8 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.http.HttpMethod;
 
 /**
- * Decides whether the caller of a request gets secrets or masks. Only an operator gets
- * secrets, and can ask for masks instead.
+ * Decides whether the caller of a request gets secrets or masks. An operator gets all
+ * secrets, and others get those of their {@link ApplicationGrant}. Both can ask for masks
+ * instead.
  */
 @RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 public final class SecretAccess {
@@ -24,7 +27,7 @@ public final class SecretAccess {
 	public static final String MASKED = "True if a secret is replaced with ******. Missing otherwise";
 
 	/** The access of a viewer. */
-	public static final SecretAccess NONE = new SecretAccess(true, false);
+	public static final SecretAccess NONE = new SecretAccess(true, ApplicationGrant.NONE, false);
 
 	static final String HEADER = "Roster-Secrets";
 
@@ -36,6 +39,9 @@ public final class SecretAccess {
 	private static final String SHOW = "show";
 
 	private final boolean masks;
+
+	/** The applications whose secrets are not masked. */
+	private final ApplicationGrant grant;
 
 	private final boolean rejectsMasks;
 
@@ -49,7 +55,11 @@ public final class SecretAccess {
 		}
 		String wish = wishOf(request);
 		boolean masks = MASK.equals(wish) || !request.isUserInRole(Role.OPERATOR.text());
-		SecretAccess access = new SecretAccess(masks, SHOW.equals(wish));
+		ApplicationGrant grant = Caller.of(request)
+			.filter((caller) -> !MASK.equals(wish))
+			.map(Caller::grant)
+			.orElse(ApplicationGrant.NONE);
+		SecretAccess access = new SecretAccess(masks, grant, SHOW.equals(wish));
 		request.setAttribute(SecretAccess.class.getName(), access);
 		return access;
 	}
@@ -69,7 +79,12 @@ public final class SecretAccess {
 
 	/** Returns this access for a stream, which cannot be refused once it has begun. */
 	public SecretAccess forStream() {
-		return new SecretAccess(this.masks, false);
+		return new SecretAccess(this.masks, this.grant, false);
+	}
+
+	/** Returns whether the caller gets masks where only the role counts, as in znodes. */
+	public boolean masksByRole() {
+		return this.masks;
 	}
 
 	/** Returns the body of an answer, or the data of an event, as the caller gets it. */
@@ -79,11 +94,10 @@ public final class SecretAccess {
 
 	/**
 	 * Returns whether the caller gets masks for the secrets of an application.
-	 * @param application its name, with or without a profile, or {@code null} for data
-	 * that belongs to no application
+	 * @param application its name, with or without a profile
 	 */
-	public boolean masks(@Nullable String application) {
-		return this.masks;
+	public boolean masks(String application) {
+		return this.masks && !this.grant.includes(application);
 	}
 
 	/**
@@ -92,8 +106,12 @@ public final class SecretAccess {
 	 */
 	public void requireMaskAccepted(String subject) {
 		if (this.rejectsMasks) {
-			throw Problem.FORBIDDEN
-				.exception("%s contains a secret, which is shown to the role operator alone.".formatted(subject));
+			String detail = "%s contains a secret, which is shown to the role operator alone.".formatted(subject);
+			if (!this.grant.isEmpty()) {
+				detail += " These credentials get only the secrets in the configuration of %s."
+					.formatted(String.join(", ", this.grant.names()));
+			}
+			throw Problem.FORBIDDEN.exception(detail);
 		}
 	}
 

@@ -42,6 +42,8 @@ class AccessReviewTests {
 			"roster.console.lock-service=http://" + RefusingPort.address(), "roster.access.api-keys[0].principal=demo",
 			"roster.access.api-keys[0].role=operator",
 			"roster.access.api-keys[0].hash=c9e8e99c7ef9b185017773effc77af000b7a05485d5418c9403e593daa71403d",
+			"roster.access.api-keys[1].principal=pipeline", "roster.access.api-keys[1].role=viewer",
+			"roster.access.api-keys[1].hash=" + "0".repeat(64), "roster.access.api-keys[1].applications=orders",
 			"roster.zookeeper.username=roster", "roster.zookeeper.password=test-only",
 			"roster.zookeeper.acl-interval=100ms", "roster.zookeeper.teams[0].path=/twin-a",
 			"roster.zookeeper.teams[0].username=twins", "roster.zookeeper.teams[0].password=same",

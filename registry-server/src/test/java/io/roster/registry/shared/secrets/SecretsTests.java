@@ -64,6 +64,14 @@ class SecretsTests {
 
 	private final TestKey operatorKey = TestKey.make("ann", "operator");
 
+	private final TestKey ownerKey = TestKey.make("shop-pipeline", "viewer");
+
+	private final TestKey neighbourKey = TestKey.make("other-pipeline", "client");
+
+	private final String[] owner = { "Authorization", "Bearer " + this.ownerKey.value() };
+
+	private final String[] neighbour = { "Authorization", "Bearer " + this.neighbourKey.value() };
+
 	private final String[] viewer = { "Authorization", "Bearer " + this.viewerKey.value() };
 
 	private final String[] client = { "Authorization", "Bearer " + this.clientKey.value() };
@@ -81,10 +89,13 @@ class SecretsTests {
 	private final ApiClient api;
 
 	SecretsTests() throws Exception {
-		List<String> arguments = new ArrayList<>(List.of("--server.port=0", "--roster.console.lock-service=",
-				"--roster.stream.heartbeat=100ms", "--roster.zookeeper.shared-roots=jobs",
-				"--spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString()));
-		for (String property : TestKey.properties(this.viewerKey, this.clientKey, this.operatorKey)) {
+		List<String> arguments = new ArrayList<>(
+				List.of("--server.port=0", "--roster.console.lock-service=", "--roster.stream.heartbeat=100ms",
+						"--roster.zookeeper.shared-roots=jobs", "--roster.access.api-keys[3].applications=shop",
+						"--roster.access.api-keys[4].applications=sho,shop-*,application",
+						"--spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString()));
+		for (String property : TestKey.properties(this.viewerKey, this.clientKey, this.operatorKey, this.ownerKey,
+				this.neighbourKey)) {
 			arguments.add("--" + property);
 		}
 		this.server = new SpringApplicationBuilder(RegistryServerApplication.class)
@@ -122,6 +133,7 @@ class SecretsTests {
 				keys, "version", versions, "search", List.of("url", "password", "mq", "ssl"), "path", paths);
 
 		Set<String> showSecrets = new HashSet<>();
+		Set<String> showOwnSecrets = new HashSet<>();
 		for (Map.Entry<String, JsonNode> route : this.api.json("/v3/api-docs").get("paths").properties()) {
 			JsonNode get = route.getValue().path("get");
 			if (get.isMissingNode() || route.getKey().equals("/api/v1/ensemble/backup")) {
@@ -132,7 +144,11 @@ class SecretsTests {
 				if (read(url, isStream, this.operator).contains(SECRET)) {
 					showSecrets.add(route.getKey());
 				}
-				for (String[] caller : List.of(this.viewer, this.client, this.maskedOperator)) {
+				if (read(url, isStream, this.owner).contains(SECRET)) {
+					showOwnSecrets.add(route.getKey());
+				}
+				for (String[] caller : List.of(this.viewer, this.client, this.maskedOperator, this.neighbour,
+						with(this.owner, "mask"))) {
 					assertThat(read(url, isStream, caller)).as(url).doesNotContain(SECRET);
 				}
 			}
@@ -141,6 +157,8 @@ class SecretsTests {
 				CONFIG + "{application}/history/rollback", CONFIG + "{application}/history/undo",
 				CONFIG + "{application}/history/steps/{version}", CONFIG + "{application}/{key}/versions",
 				"/api/v1/console/stream", "/api/v1/znodes");
+		assertThat(showOwnSecrets).containsExactlyInAnyOrderElementsOf(
+				showSecrets.stream().filter((route) -> !route.startsWith("/api/v1/znodes")).toList());
 		assertThat(read("/api/v1/console/stream?secrets=mask", true, this.operator)).contains(MASK)
 			.doesNotContain(SECRET);
 		Problems.assertProblem(this.api.get("/api/v1/ensemble/backup", this.client), 403, "forbidden");

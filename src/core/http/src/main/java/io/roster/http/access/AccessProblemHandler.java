@@ -69,6 +69,9 @@ final class AccessProblemHandler implements AuthenticationEntryPoint, AccessDeni
 		String needed = "is not allowed";
 		if (cause instanceof AuthorizationDeniedException denied
 				&& denied.getAuthorizationResult() instanceof AccessRules.Decision decision) {
+			if (decision.application() != null) {
+				return Caller.of(request).orElseThrow().grant().explainRefusal(decision.application());
+			}
 			needed = "needs the role " + decision.required().text();
 		}
 		String actual = Caller.of(request).map(AccessProblemHandler::describeRole).orElse("there is none");

@@ -15,8 +15,9 @@ import org.springframework.util.unit.DataSize;
  * {@code spring.security.oauth2.resourceserver.jwt.*}.
  *
  * @param apiKeys the API keys. Each has a principal, a role (viewer, client or operator)
- * and a hash (the SHA-256 of the key). A principal may have several keys, so that a key
- * can be replaced without an interruption
+ * and a hash (the SHA-256 of the key). It can also have applications, which it may
+ * configure. A principal may have several keys, so that a key can be replaced without an
+ * interruption
  * @param jwt how JSON Web Tokens are read
  * @param session the sessions of people who sign in to the console at an issuer
  * @param maxBodySize the maximum size of a request body. A larger request is rejected
@@ -41,8 +42,11 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	 * @param role the role of the caller: viewer, client or operator
 	 * @param hash the SHA-256 of the whole key, including its prefix rk_, as 64
 	 * lower-case hexadecimal digits
+	 * @param applications the applications that the key may configure, with all their
+	 * profiles. A name may end with *
 	 */
-	record ApiKey(@Nullable String principal, @Nullable String role, @Nullable String hash) {
+	record ApiKey(@Nullable String principal, @Nullable String role, @Nullable String hash,
+			@DefaultValue List<String> applications) {
 	}
 
 	/**
@@ -53,8 +57,21 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	 * dots: realm_access.roles. The highest role applies. Unknown roles are ignored
 	 * @param groups the values of this claim that grant each role, in place of the role
 	 * names
+	 * @param grants the groups that may configure some applications. Each entry has a
+	 * group (a value of the roles claim) and applications. Its members also need a role
 	 */
-	record Jwt(@DefaultValue("roles") String rolesClaim, @DefaultValue Groups groups) {
+	record Jwt(@DefaultValue("roles") String rolesClaim, @DefaultValue Groups groups,
+			@DefaultValue List<Grant> grants) {
+	}
+
+	/**
+	 * The applications that the members of a group may configure.
+	 *
+	 * @param group a value of the roles claim
+	 * @param applications the applications, with all their profiles. A name may end with
+	 * *
+	 */
+	record Grant(@Nullable String group, @DefaultValue List<String> applications) {
 	}
 
 	/**

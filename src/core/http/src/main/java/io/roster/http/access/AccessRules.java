@@ -80,7 +80,19 @@ public final class AccessRules {
 	 */
 	public AccessRules require(Role role, HttpMethod method, String path, Predicate<HttpServletRequest> condition) {
 		return with(new Rule(role, method + " " + path,
-				new AndRequestMatcher(createMatcher(method, path), condition::test)));
+				new AndRequestMatcher(createMatcher(method, path), condition::test), false));
+	}
+
+	/**
+	 * Appends a rule that requires an operator, or an {@link ApplicationGrant} that
+	 * includes the path variable {@code application}. Without this variable, any grant is
+	 * sufficient, and the endpoint must call {@link Caller#mayConfigure} itself.
+	 * @param method the HTTP method
+	 * @param path the Spring MVC path pattern
+	 * @return a copy with the new rule
+	 */
+	public AccessRules requireOperatorOrGrant(HttpMethod method, String path) {
+		return with(new Rule(Role.OPERATOR, method + " " + path, createMatcher(method, path), true));
 	}
 
 	/**
@@ -109,7 +121,7 @@ public final class AccessRules {
 	 * Returns a copy with an appended rule that opens the matching requests to everyone.
 	 */
 	AccessRules permitAll(RequestMatcher matcher) {
-		return with(new Rule(null, "", matcher));
+		return with(new Rule(null, "", matcher, false));
 	}
 
 	/**
@@ -153,27 +165,32 @@ public final class AccessRules {
 
 	/**
 	 * Grants access if the request is open to everyone or the caller has the required
-	 * role.
+	 * role or grant.
 	 */
 	AuthorizationResult authorize(@Nullable Caller caller, HttpServletRequest request) {
-		Role required = findRequiredRole(request);
+		Rule rule = findRule(request);
+		Role required = (rule != null) ? rule.role() : defaultRole(request.getMethod());
 		if (required == null) {
 			return new AuthorizationDecision(true);
 		}
-		return new Decision(hasRole(caller, required), required);
+		if (rule != null && rule.acceptsGrant() && caller != null && hasGrant(caller)) {
+			String application = rule.matcher().matcher(request).getVariables().get("application");
+			return new Decision(application == null || caller.mayConfigure(application), required, application);
+		}
+		return new Decision(hasRole(caller, required), required, null);
 	}
 
-	/**
-	 * Returns the role that a request requires, or {@code null} if it is open to
-	 * everyone.
-	 */
-	private @Nullable Role findRequiredRole(HttpServletRequest request) {
+	private @Nullable Rule findRule(HttpServletRequest request) {
 		for (Rule rule : this.rules) {
 			if (rule.matcher().matches(request)) {
-				return rule.role();
+				return rule;
 			}
 		}
-		return defaultRole(request.getMethod());
+		return null;
+	}
+
+	private static boolean hasGrant(Caller caller) {
+		return caller.role() != null && !caller.grant().isEmpty();
 	}
 
 	private static boolean hasRole(@Nullable Caller caller, Role required) {
@@ -216,14 +233,15 @@ public final class AccessRules {
 	 *
 	 * @param isGranted whether access is granted
 	 * @param required the minimum role that the request requires
+	 * @param application the application that the caller's grant was checked for, if any
 	 */
-	record Decision(boolean isGranted, Role required) implements AuthorizationResult {
+	record Decision(boolean isGranted, Role required, @Nullable String application) implements AuthorizationResult {
 	}
 
 	/**
 	 * The role that matching requests require. A {@code null} role permits everyone.
 	 */
-	private record Rule(@Nullable Role role, String call, RequestMatcher matcher) {
+	private record Rule(@Nullable Role role, String call, RequestMatcher matcher, boolean acceptsGrant) {
 	}
 
 }

@@ -40,7 +40,8 @@ final class ApiKeys {
 	 * Validates and stores the configured keys.
 	 * @param keys the configured keys
 	 * @throws FailureAnalyzedException if a principal, role or hash is missing or
-	 * invalid, a principal has two different roles, or a hash occurs twice
+	 * invalid, a principal has two different roles, a hash occurs twice, or the
+	 * applications are invalid
 	 */
 	ApiKeys(List<AccessProperties.ApiKey> keys) {
 		Map<String, Role> roles = new HashMap<>();
@@ -50,6 +51,7 @@ final class ApiKeys {
 			String name = requireValidName(property, keys.get(i).principal());
 			Role role = requireValidRole(property, keys.get(i).role());
 			String hash = requireValidHash(property, keys.get(i).hash());
+			ApplicationGrant grant = requireValidGrant(property, role, keys.get(i).applications());
 			Role previousRole = roles.putIfAbsent(name, role);
 			if (previousRole != null && previousRole != role) {
 				throw new FailureAnalyzedException(
@@ -63,7 +65,7 @@ final class ApiKeys {
 						"%s.hash is also that of roster.access.api-keys[%d].".formatted(property, duplicateIndex),
 						"Give every entry a key of its own. " + KEY_GENERATION_HINT);
 			}
-			this.entries.add(new Entry(HexFormat.of().parseHex(hash), new Caller(name, role, null, Caller.KEY)));
+			this.entries.add(new Entry(HexFormat.of().parseHex(hash), new Caller(name, role, grant, null, Caller.KEY)));
 		}
 	}
 
@@ -82,6 +84,16 @@ final class ApiKeys {
 			.orElseThrow(() -> new FailureAnalyzedException(
 					"%s.role is '%s', which is not a role.".formatted(property, value),
 					"Set it to viewer, client or operator."));
+	}
+
+	private static ApplicationGrant requireValidGrant(String property, Role role, List<String> applications) {
+		if (role == Role.OPERATOR && !applications.isEmpty()) {
+			throw new FailureAnalyzedException(
+					"%s has applications and the role operator, which may configure all applications."
+						.formatted(property),
+					"Set its role to viewer or client, or remove its applications.");
+		}
+		return ApplicationGrant.createValidated(property + ".applications", applications);
 	}
 
 	/**

@@ -21,6 +21,7 @@ import org.springframework.security.web.authentication.preauth.PreAuthenticatedA
  * for a JSON Web Token, or {@link #ANONYMOUS} if the service requires no credentials
  * @param role the role, or {@code null} for a token without a role, which can only call
  * endpoints that are open to everyone
+ * @param grant the applications that the caller may configure in addition to its role
  * @param expiresAt the expiry of the credentials, or {@code null} if they never expire. A
  * request that was accepted earlier may complete after this time
  * @param type the type of the credentials, or {@code null} for {@link #ANONYMOUS}.
@@ -28,8 +29,8 @@ import org.springframework.security.web.authentication.preauth.PreAuthenticatedA
  * @param signedOut a non-blocking check of whether the user has signed out in the
  * meantime
  */
-public record Caller(String name, @Nullable Role role, @Nullable Instant expiresAt, @Nullable String type,
-		BooleanSupplier signedOut) implements Principal {
+public record Caller(String name, @Nullable Role role, ApplicationGrant grant, @Nullable Instant expiresAt,
+		@Nullable String type, BooleanSupplier signedOut) implements Principal {
 
 	/**
 	 * The credential type of an API key. This type and the two below are stored in
@@ -58,8 +59,9 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	/**
 	 * Creates a caller that can never be signed out.
 	 */
-	Caller(String name, @Nullable Role role, @Nullable Instant expiresAt, @Nullable String type) {
-		this(name, role, expiresAt, type, () -> false);
+	Caller(String name, @Nullable Role role, ApplicationGrant grant, @Nullable Instant expiresAt,
+			@Nullable String type) {
+		this(name, role, grant, expiresAt, type, () -> false);
 	}
 
 	/**
@@ -105,6 +107,16 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	}
 
 	/**
+	 * Returns whether this caller may change the values of an application, and read its
+	 * secrets.
+	 * @param application its name, with or without a profile
+	 * @return {@code true} for an operator, and if the grant includes the application
+	 */
+	public boolean mayConfigure(String application) {
+		return this.role == Role.OPERATOR || this.grant.includes(application);
+	}
+
+	/**
 	 * Returns the principal that owns the resources that this caller creates.
 	 * @return the name, or empty for the anonymous caller, whose resources have no owner
 	 */
@@ -119,7 +131,7 @@ public record Caller(String name, @Nullable Role role, @Nullable Instant expires
 	 * Returns the caller of an open service, which has the operator role.
 	 */
 	static Caller anonymous() {
-		return new Caller(ANONYMOUS, Role.OPERATOR, null, null);
+		return new Caller(ANONYMOUS, Role.OPERATOR, ApplicationGrant.NONE, null, null);
 	}
 
 	/**

@@ -56,7 +56,8 @@ final class JwtCallerResolver {
 		if (isIdToken(jwt)) {
 			throw new InvalidBearerTokenException("The token is an ID token of a sign-in. Send an access token");
 		}
-		return new Caller(subject, this.roles.find(jwt.getClaims()), jwt.getExpiresAt(), Caller.TOKEN);
+		return new Caller(subject, this.roles.find(jwt.getClaims()), this.roles.findGrant(jwt.getClaims()),
+				jwt.getExpiresAt(), Caller.TOKEN);
 	}
 
 	/**

@@ -13,6 +13,8 @@ import java.util.stream.Stream;
 
 import org.jspecify.annotations.Nullable;
 
+import org.springframework.boot.diagnostics.FailureAnalyzedException;
+
 /**
  * Determines a user's {@link Role} from the claims of a token. The values of the roles
  * claim are matched against the configured groups or, if no groups are configured,
@@ -42,15 +44,38 @@ final class RoleClaims {
 	 */
 	private final Map<String, Role> groups = new HashMap<>();
 
+	/** Map from group name to the applications that its members may configure. */
+	private final Map<String, List<String>> applications = new HashMap<>();
+
 	/**
 	 * Maps each configured group to its highest role, after reassembling and normalizing
 	 * LDAP names.
+	 * @throws FailureAnalyzedException if a grant is invalid
 	 */
 	RoleClaims(AccessProperties.Jwt properties) {
 		this.properties = properties;
 		for (Role role : Role.values()) {
 			joinLdapNames(properties.groups().of(role)).forEach((group) -> this.groups.put(normalize(group), role));
 		}
+		for (int i = 0; i < properties.grants().size(); i++) {
+			addGrant("roster.access.jwt.grants[%d]".formatted(i), properties.grants().get(i));
+		}
+	}
+
+	private void addGrant(String property, AccessProperties.Grant grant) {
+		String group = grant.group();
+		if (group == null || group.isBlank() || grant.applications().isEmpty()) {
+			throw new FailureAnalyzedException(property + " lacks its group or its applications.",
+					"Set both, such as group=team-orders and applications=orders.");
+		}
+		if (toRole(group).anyMatch(Role.OPERATOR::equals)) {
+			throw new FailureAnalyzedException(
+					"%s.group is '%s', which has the role operator, and so may configure all applications."
+						.formatted(property, group),
+					"Give the group the role viewer or client, or remove the entry.");
+		}
+		this.applications.computeIfAbsent(normalize(group), (name) -> new ArrayList<>())
+			.addAll(ApplicationGrant.createValidated(property + ".applications", grant.applications()).names());
 	}
 
 	/**
@@ -92,6 +117,15 @@ final class RoleClaims {
 	 */
 	@Nullable Role find(Map<String, Object> claims) {
 		return claimValues(claims).flatMap(this::toRole).max(Comparator.naturalOrder()).orElse(null);
+	}
+
+	/** Returns the applications of all groups in the claims. */
+	ApplicationGrant findGrant(Map<String, Object> claims) {
+		return new ApplicationGrant(claimValues(claims)
+			.flatMap((group) -> this.applications.getOrDefault(normalize(group), List.of()).stream())
+			.distinct()
+			.sorted()
+			.toList());
 	}
 
 	/**

@@ -1,6 +1,7 @@
 package io.roster.http.access;
 
 import java.time.Instant;
+import java.util.Objects;
 import java.util.UUID;
 
 /**
@@ -10,8 +11,14 @@ import java.util.UUID;
  * alone therefore shows when the record of a sign-out can be deleted
  * @param name the principal
  * @param role the role
+ * @param grant the applications that the user may configure
  */
-public record Session(String id, String name, Role role) {
+public record Session(String id, String name, Role role, ApplicationGrant grant) {
+
+	/** Accepts the renewal token of a replica that knows no grants. */
+	public Session {
+		grant = Objects.requireNonNullElse(grant, ApplicationGrant.NONE);
+	}
 
 	static String createId(Instant end, UUID random) {
 		return end.getEpochSecond() + "-" + random;
@@ -40,7 +47,7 @@ public record Session(String id, String name, Role role) {
 	 * sign-out
 	 */
 	public Caller caller() {
-		return new Caller(this.name, this.role, end(), Caller.PERSON);
+		return new Caller(this.name, this.role, this.grant, end(), Caller.PERSON);
 	}
 
 }

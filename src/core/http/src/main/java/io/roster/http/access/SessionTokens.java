@@ -60,6 +60,8 @@ final class SessionTokens {
 
 	private static final String ROLE = "role";
 
+	private static final String APPLICATIONS = "applications";
+
 	private static final String ID = "sid";
 
 	private final JwtEncoder encoder;
@@ -120,12 +122,13 @@ final class SessionTokens {
 
 	/**
 	 * Returns the bearer token for a session: {@link #PREFIX}, followed by a signed JWT
-	 * with the session's name, role and id and the given expiry.
+	 * with the session's name, role, grant and id and the given expiry.
 	 */
 	String sign(Session session, Instant expiresAt) {
 		JwtClaimsSet claims = JwtClaimsSet.builder()
 			.subject(session.name())
 			.claim(ROLE, session.role().text())
+			.claim(APPLICATIONS, session.grant().names())
 			.claim(ID, session.id())
 			.expiresAt(expiresAt)
 			.build();
@@ -155,7 +158,8 @@ final class SessionTokens {
 		if (id == null || name == null || expiresAt == null || role == null) {
 			return null;
 		}
-		return new VerifiedToken(new Session(id, name, role), expiresAt);
+		List<String> applications = Objects.requireNonNullElse(jwt.getClaimAsStringList(APPLICATIONS), List.of());
+		return new VerifiedToken(new Session(id, name, role, new ApplicationGrant(applications)), expiresAt);
 	}
 
 	/**

@@ -86,18 +86,20 @@ public final class Sessions {
 			throw new IllegalArgumentException("The claim '" + nameClaim + "' does not name anybody");
 		}
 		String id = Session.createId(this.clock.instant().plus(this.settings.length()), UUID.randomUUID());
-		return new Session(id, text, requireRole(text, claims));
+		return new Session(id, text, requireRole(text, claims), this.roles.findGrant(claims));
 	}
 
 	/**
-	 * Updates the role of a session, since the user's groups may have changed.
+	 * Updates the role and the grant of a session, since the user's groups may have
+	 * changed.
 	 * @param session the session
 	 * @param claims the user's current claims from the issuer
 	 * @return a copy of the session with the current role
 	 * @throws IllegalArgumentException if the claims grant no role
 	 */
 	public Session updateRole(Session session, Map<String, Object> claims) {
-		return new Session(session.id(), session.name(), requireRole(session.name(), claims));
+		return new Session(session.id(), session.name(), requireRole(session.name(), claims),
+				this.roles.findGrant(claims));
 	}
 
 	/**
@@ -208,8 +210,8 @@ public final class Sessions {
 		SessionTokens.VerifiedToken signed = this.tokens.verify(token);
 		if (signed != null) {
 			Session session = signed.session();
-			Caller caller = new Caller(session.name(), session.role(), signed.expiresAt(), Caller.PERSON,
-					() -> this.signedOut.test(session.id()));
+			Caller caller = new Caller(session.name(), session.role(), session.grant(), signed.expiresAt(),
+					Caller.PERSON, () -> this.signedOut.test(session.id()));
 			if (!caller.isExpired(this.clock.instant())) {
 				return caller;
 			}

@@ -31,7 +31,8 @@ class AccessCheckTests {
 	private final AccessCheck open = check(new AccessMode(null));
 
 	private final AccessCheck closed = check(new AccessMode(new BearerAuthenticator(
-			new ApiKeys(List.of(new AccessProperties.ApiKey("ada", "client", this.key.hash()))), null, null)));
+			new ApiKeys(List.of(new AccessProperties.ApiKey("ada", "client", this.key.hash(), List.of()))), null,
+			null)));
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
@@ -136,7 +137,7 @@ class AccessCheckTests {
 	}
 
 	private static Caller callerWith(String role) {
-		return new Caller("ada", Role.find(role).orElse(null), null, Caller.TOKEN);
+		return new Caller("ada", Role.find(role).orElse(null), ApplicationGrant.NONE, null, Caller.TOKEN);
 	}
 
 	private static MockHttpServletRequest request(String method, String target) {

@@ -25,8 +25,10 @@ class ApiKeysTests {
 	@Test
 	void aKeyIsFoundByItsHashAndNothingElseIs() {
 		ApiKeys keys = new ApiKeys(List.of(configured(billing), configured(ann)));
-		assertThat(keys.find(billing.value())).contains(new Caller("billing", Role.CLIENT, null, Caller.KEY));
-		assertThat(keys.find(ann.value())).contains(new Caller("ann", Role.OPERATOR, null, Caller.KEY));
+		assertThat(keys.find(billing.value()))
+			.contains(new Caller("billing", Role.CLIENT, ApplicationGrant.NONE, null, Caller.KEY));
+		assertThat(keys.find(ann.value()))
+			.contains(new Caller("ann", Role.OPERATOR, ApplicationGrant.NONE, null, Caller.KEY));
 		assertThat(keys.find(ann.hash())).isEmpty();
 		assertThat(keys.find(ann.value() + "0")).isEmpty();
 		assertThat(keys.find("rk_")).isEmpty();
@@ -44,7 +46,7 @@ class ApiKeysTests {
 	@NullSource
 	@ValueSource(strings = { "admin", "OPERATOR", "" })
 	void aMissingOrUnknownRoleIsRejected(@Nullable String role) {
-		FailureAnalysis analysis = refused(new AccessProperties.ApiKey("ann", role, ann.hash()));
+		FailureAnalysis analysis = refused(new AccessProperties.ApiKey("ann", role, ann.hash(), List.of()));
 		assertThat(analysis.getDescription()).contains("roster.access.api-keys[0].role").contains("'" + orEmpty(role));
 		assertThat(analysis.getAction()).contains("viewer", "client", "operator");
 	}
@@ -54,7 +56,7 @@ class ApiKeysTests {
 	@ValueSource(strings = { "", "abc", "rk_0123456789012345678901234567890123456789012345678901234567890",
 			"zz23456789012345678901234567890123456789012345678901234567890123" })
 	void aHashHasSixtyFourHexadecimalDigitsAndIsNotShown(@Nullable String hash) {
-		FailureAnalysis analysis = refused(new AccessProperties.ApiKey("ann", "viewer", hash));
+		FailureAnalysis analysis = refused(new AccessProperties.ApiKey("ann", "viewer", hash, List.of()));
 		assertThat(analysis.getDescription()).contains("roster.access.api-keys[0].hash", "64");
 		if (hash != null && hash.length() > 3) {
 			assertThat(analysis.getDescription() + analysis.getAction()).doesNotContain(hash);
@@ -63,7 +65,7 @@ class ApiKeysTests {
 
 	@Test
 	void aHashIsInLowerCase() {
-		assertThat(refused(new AccessProperties.ApiKey("ann", "viewer", ann.hash().toUpperCase(Locale.ROOT)))
+		assertThat(refused(new AccessProperties.ApiKey("ann", "viewer", ann.hash().toUpperCase(Locale.ROOT), List.of()))
 			.getDescription()).contains("lower case");
 	}
 
@@ -71,14 +73,14 @@ class ApiKeysTests {
 	@NullSource
 	@ValueSource(strings = { "", " ", "anonymous", "a\nb" })
 	void aPrincipalHasAName(@Nullable String name) {
-		assertThat(refused(new AccessProperties.ApiKey(name, "viewer", ann.hash())).getDescription())
+		assertThat(refused(new AccessProperties.ApiKey(name, "viewer", ann.hash(), List.of())).getDescription())
 			.contains("roster.access.api-keys[0].principal");
 	}
 
 	@Test
 	void aHashBelongsToOneEntry() {
-		assertThat(refused(configured(ann), new AccessProperties.ApiKey("bob", "viewer", ann.hash())).getDescription())
-			.contains("roster.access.api-keys[1].hash", "roster.access.api-keys[0]");
+		assertThat(refused(configured(ann), new AccessProperties.ApiKey("bob", "viewer", ann.hash(), List.of()))
+			.getDescription()).contains("roster.access.api-keys[1].hash", "roster.access.api-keys[0]");
 	}
 
 	@Test
@@ -96,7 +98,7 @@ class ApiKeysTests {
 	}
 
 	private static AccessProperties.ApiKey configured(TestKey key) {
-		return new AccessProperties.ApiKey(key.principal(), key.role(), key.hash());
+		return new AccessProperties.ApiKey(key.principal(), key.role(), key.hash(), List.of());
 	}
 
 	private static String orEmpty(@Nullable String text) {

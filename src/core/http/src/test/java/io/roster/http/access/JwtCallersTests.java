@@ -41,7 +41,7 @@ class JwtCallersTests {
 	@Test
 	void ifGroupsHaveRolesOnlyTheyCount() {
 		RoleClaims groups = new RoleClaims(new AccessProperties.Jwt("groups",
-				new AccessProperties.Groups(List.of(), List.of("Gruppe \u00dc"), List.of("platform team"))));
+				new AccessProperties.Groups(List.of(), List.of("Gruppe \u00dc"), List.of("platform team")), List.of()));
 		assertThat(groups.find(Map.of("groups", List.of("everybody", "Gruppe \u00dc")))).isEqualTo(Role.CLIENT);
 		assertThat(groups.find(Map.of("groups", "platform team"))).isEqualTo(Role.OPERATOR);
 		assertThat(groups.find(Map.of("groups", List.of("operator", "machine operator")))).isNull();
@@ -54,7 +54,7 @@ class JwtCallersTests {
 		AccessProperties.Groups configured = new AccessProperties.Groups(
 				List.of("CN=readers", "OU=Groups", "DC=example", "DC=org", "CN=Doe\\", "John", "O=Example", "guests"),
 				List.of("CN=a", "CN=b"), List.of("Administrators", "CN=ops,DC=example"));
-		RoleClaims groups = new RoleClaims(new AccessProperties.Jwt("groups", configured));
+		RoleClaims groups = new RoleClaims(new AccessProperties.Jwt("groups", configured, List.of()));
 		for (String other : List.of("Printer Administrators", "CN=readers", "DC=example", "John")) {
 			assertThat(groups.find(Map.of("groups", other))).as(other).isNull();
 		}
@@ -108,14 +108,16 @@ class JwtCallersTests {
 
 	@Test
 	void aStreamGoesOnUntilItsCredentialsHaveSurelyExpired() {
-		assertThat(new Caller("tom", Role.VIEWER, null, Caller.KEY).isExpired(now)).isFalse();
-		assertThat(new Caller("tom", Role.VIEWER, now.minusSeconds(30), Caller.TOKEN).isExpired(now)).isFalse();
-		assertThat(new Caller("tom", Role.VIEWER, now.minusSeconds(90), Caller.TOKEN).isExpired(now)).isTrue();
+		assertThat(new Caller("tom", Role.VIEWER, ApplicationGrant.NONE, null, Caller.KEY).isExpired(now)).isFalse();
+		assertThat(new Caller("tom", Role.VIEWER, ApplicationGrant.NONE, now.minusSeconds(30), Caller.TOKEN)
+			.isExpired(now)).isFalse();
+		assertThat(new Caller("tom", Role.VIEWER, ApplicationGrant.NONE, now.minusSeconds(90), Caller.TOKEN)
+			.isExpired(now)).isTrue();
 	}
 
 	private static RoleClaims roles(String claim) {
-		return new RoleClaims(
-				new AccessProperties.Jwt(claim, new AccessProperties.Groups(List.of(), List.of(), List.of())));
+		return new RoleClaims(new AccessProperties.Jwt(claim,
+				new AccessProperties.Groups(List.of(), List.of(), List.of()), List.of()));
 	}
 
 }

@@ -143,7 +143,7 @@ class SessionsTests {
 	@CsvSource({ "viewer, VIEWER", "client, CLIENT", "operator, OPERATOR" })
 	void aSessionGetsTheRoleThatTheIssuerReportsLater(String claim, Role role) {
 		assertThat(this.sessions.updateRole(this.ada, Map.of("roles", claim)))
-			.isEqualTo(new Session(this.ada.id(), "ada", role));
+			.isEqualTo(new Session(this.ada.id(), "ada", role, ApplicationGrant.NONE));
 	}
 
 	@Test
@@ -208,7 +208,8 @@ class SessionsTests {
 	private static AccessProperties properties(TestKey key, String nameClaim, String rolesClaim,
 			List<String> operators) {
 		return new AccessProperties(List.of(),
-				new AccessProperties.Jwt(rolesClaim, new AccessProperties.Groups(List.of(), List.of(), operators)),
+				new AccessProperties.Jwt(rolesClaim, new AccessProperties.Groups(List.of(), List.of(), operators),
+						List.of()),
 				new AccessProperties.Session(key.value(), LENGTH, nameClaim, false), DataSize.ofKilobytes(1), List.of(),
 				null, null);
 	}
