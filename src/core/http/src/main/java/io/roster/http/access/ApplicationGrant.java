@@ -68,8 +68,8 @@ public record ApplicationGrant(List<String> names) {
 	 * @return sentences for the caller
 	 */
 	public String explainRefusal(String others) {
-		return "These credentials may not configure %s, but only %s. Nothing was changed.".formatted(others,
-				String.join(", ", this.names));
+		return "These credentials may not configure %s, but only %s. Other applications need the role operator."
+			.formatted(others, String.join(", ", this.names));
 	}
 
 }
