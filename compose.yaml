@@ -52,6 +52,8 @@ x-application-environment: &application-environment
 
 x-service-environment: &service-environment
   <<: *application-environment
+  # A name for the console and the command to show, such as "staging".
+  ROSTER_INSTALLATION_NAME: ""
   ROSTER_ACCESS_APIKEYS_0_PRINCIPAL: demo
   ROSTER_ACCESS_APIKEYS_0_ROLE: operator
   # printf %s rk_demo | sha256sum

@@ -3,6 +3,10 @@
 # names cannot be changed after the installation.
 fullnameOverride: ""
 
+# Name of this installation, such as "prod". The console and the command show it, and a script can require it. It has up
+# to 40 ASCII letters, digits, dots, hyphens and underscores, and begins with a letter or a digit.
+installationName: ""
+
 # DNS domain of the cluster. The ZooKeeper members and the applications reach the members by host names in this domain.
 clusterDomain: cluster.local
 

@@ -29,6 +29,7 @@ A "server" presents the services' certificate to ZooKeeper. All others present t
   "mainPort" (get $numbers $main)
   "plainPort" .port
   "hasBothPorts" (gt (len $ports) 1)
+  "installationName" (and $server $root.Values.installationName)
   "connectString" .connectString
   "environment" .environment -}}
 {{- $pod := dict
@@ -136,6 +137,10 @@ spec:
 {{- if include "roster.keepsAddresses" .root }}
 - name: ROSTER_ZOOKEEPER_KEEPADDRESSES
   value: "true"
+{{- end }}
+{{- with .installationName }}
+- name: ROSTER_INSTALLATION_NAME
+  value: {{ quote . }}
 {{- end }}
 {{- with .environment | default "" | trim }}
 {{ . }}

@@ -70,6 +70,11 @@ export const credentials = {
   },
 };
 
+let installation = null;
+
+/** Returns the installation's name from the last successful response, or null if it has none. */
+export const installationName = () => installation;
+
 let refusalHandler = () => {};
 
 let renewalHandler = () => {};
@@ -191,6 +196,7 @@ export async function sendRequest(
     }
     throw new ApiError(response.status, await readProblem(response));
   }
+  installation = response.headers.get('Roster-Installation');
   return response;
 }
 

@@ -5,6 +5,7 @@
 // also shown only when the stream reports them.
 
 import { html, nothing, render } from './lib.js';
+import { installationName } from './api.js';
 import { addMessages, setLanguage, currentLanguage, formatDuration, t } from './i18n.js';
 import { setRenderer, redraw, state } from './store.js';
 import { isNewVisit, link, parseRoute } from './router.js';
@@ -26,6 +27,7 @@ import * as audit from './audit/audit.js';
 addMessages({
   en: {
     'app.name': 'Roster',
+    'app.installation': 'The name of this installation',
     'app.views': 'Views',
     'app.menu': 'Menu',
     'app.language': '中文',
@@ -51,6 +53,7 @@ addMessages({
   },
   zh: {
     'app.name': 'Roster',
+    'app.installation': '此部署的名称',
     'app.views': '视图',
     'app.menu': '菜单',
     'app.language': 'English',
@@ -103,6 +106,14 @@ function renderNavigation() {
   </nav>`;
 }
 
+function renderInstallation() {
+  const name = installationName();
+  if (!name) {
+    return nothing;
+  }
+  return html`<strong class="installation" title=${t('app.installation')}>${name}</strong>`;
+}
+
 function renderConnectionStatus() {
   const { status } = state.connection;
   return html`<span class="pill ${status}" role="status">${t('live.' + status)}</span>`;
@@ -137,7 +148,7 @@ function renderHeader() {
     <a class="brand" href=${link('overview')}
       ><img src="assets/icon.svg" alt="" width="24" height="24" />${t('app.name')}</a
     >
-    ${renderConnectionStatus()}
+    ${renderInstallation()} ${renderConnectionStatus()}
     <button class="quiet" popovertarget="menu">${t('app.menu')}</button>
     <div id="menu" popover @click=${closeMenuOnLinkClick}>
       ${renderNavigation()}
@@ -188,6 +199,10 @@ function renderPage() {
   const titleParts = subject ? [subject] : [];
   if (view) {
     titleParts.push(t('view.' + state.route.view));
+  }
+  if (installationName()) {
+    // A narrow tab shows only the beginning.
+    titleParts.unshift(installationName());
   }
   document.title = [...titleParts, t('app.name')].join(' · ');
   return html`${renderHeader()} ${renderOutageBanner()}

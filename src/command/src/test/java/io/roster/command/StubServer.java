@@ -45,6 +45,8 @@ public final class StubServer implements AfterEachCallback {
 
 	private final List<Request> requests = new CopyOnWriteArrayList<>();
 
+	private final Map<String, String> commonHeaders = new ConcurrentHashMap<>();
+
 	private final HttpServer server;
 
 	public StubServer() {
@@ -74,6 +76,11 @@ public final class StubServer implements AfterEachCallback {
 	/** Prepares another answer for the call if it asks for secrets. */
 	public void answerWithSecrets(String call, int status, String json) {
 		answer(call + WITH_SECRETS, status, json);
+	}
+
+	/** From now on, each answer states this name of the installation. */
+	public void name(String installation) {
+		this.commonHeaders.put("Roster-Installation", installation);
 	}
 
 	/** Takes this call, and closes the connection without an answer. */
@@ -131,6 +138,7 @@ public final class StubServer implements AfterEachCallback {
 			if (answer.status() == HANG_UP) {
 				return;
 			}
+			this.commonHeaders.forEach(exchange.getResponseHeaders()::add);
 			answer.headers().forEach(exchange.getResponseHeaders()::add);
 			exchange.sendResponseHeaders(answer.status(), (answer.body().length > 0) ? answer.body().length : -1);
 			exchange.getResponseBody().write(answer.body());

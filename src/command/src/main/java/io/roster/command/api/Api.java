@@ -8,9 +8,12 @@ import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -20,12 +23,16 @@ import com.grack.nanojson.JsonParser;
 import com.grack.nanojson.JsonParserException;
 import com.grack.nanojson.JsonWriter;
 import io.roster.command.terminal.Failure;
+import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A client for the HTTP API. A read tries one server after another until it receives
  * current data. A change is sent only once, preferably to a server with current data,
  * because a failed request may still have taken effect.
+ * <p>
+ * If the user expects an installation, a read fails at any other, and a change is sent
+ * only to a server that has just stated this name. Each change prints the name.
  */
 public final class Api {
 
@@ -55,15 +62,24 @@ public final class Api {
 
 	private final boolean showsSecrets;
 
-	Api(List<URI> urls, @Nullable String key, @Nullable TrustedCertificates trusted) {
-		this(new ServerFailover(urls), new UrlConnectionClient(key, trusted), new PatchClient(key, trusted), false);
+	private final InstallationCheck installation;
+
+	private final Terminal terminal;
+
+	Api(List<URI> urls, @Nullable String key, @Nullable TrustedCertificates trusted, InstallationCheck installation,
+			Terminal terminal) {
+		this(new ServerFailover(urls), new UrlConnectionClient(key, trusted), new PatchClient(key, trusted), false,
+				installation, terminal);
 	}
 
-	private Api(ServerFailover servers, UrlConnectionClient client, PatchClient patchClient, boolean showsSecrets) {
+	private Api(ServerFailover servers, UrlConnectionClient client, PatchClient patchClient, boolean showsSecrets,
+			InstallationCheck installation, Terminal terminal) {
 		this.servers = servers;
 		this.client = client;
 		this.patchClient = patchClient;
 		this.showsSecrets = showsSecrets;
+		this.installation = installation;
+		this.terminal = terminal;
 	}
 
 	/**
@@ -71,7 +87,7 @@ public final class Api {
 	 * A viewer gets the status 403 for a response that has one.
 	 */
 	public Api withSecrets() {
-		return new Api(this.servers, this.client, this.patchClient, true);
+		return new Api(this.servers, this.client, this.patchClient, true, this.installation, this.terminal);
 	}
 
 	private Map<String, String> withSecretsHeader(Map<String, String> headers) {
@@ -131,7 +147,18 @@ public final class Api {
 	 * @throws Failure if a server rejects the request, or no server has current data
 	 */
 	public JsonObject get(String path) {
-		return this.servers.read((url) -> exchange(open(url, "GET", path, Map.of()), null).requireCurrent());
+		Map.Entry<Response, JsonObject> current = this.servers.read((url) -> {
+			Response response = fetch(url, path);
+			return Map.entry(response, response.requireCurrent());
+		});
+		this.terminal.setInstallation(current.getKey().installation());
+		return current.getValue();
+	}
+
+	private Response fetch(URI url, String path) throws IOException {
+		Response response = exchange(open(url, "GET", path, Map.of()), null);
+		this.installation.rejectOther(url, response.status(), response.installation());
+		return response;
 	}
 
 	/**
@@ -162,7 +189,9 @@ public final class Api {
 	 * @throws Failure if no Roster server responds
 	 */
 	public Response read(String path) {
-		return this.servers.readBest((url) -> exchange(open(url, "GET", path, Map.of()), null));
+		Response response = this.servers.readBest((url) -> fetch(url, path));
+		this.terminal.setInstallation(response.installation());
+		return response;
 	}
 
 	/**
@@ -172,7 +201,7 @@ public final class Api {
 	public Stream<Response> readFromOthers(String path) {
 		return servers().stream().skip(1).flatMap((url) -> {
 			try {
-				Response response = exchange(open(url, "GET", path, Map.of()), null);
+				Response response = fetch(url, path);
 				boolean isCurrent = response.status() == HttpURLConnection.HTTP_OK && !response.isStale();
 				return isCurrent ? Stream.of(response) : Stream.empty();
 			}
@@ -187,6 +216,39 @@ public final class Api {
 	 */
 	public List<URI> servers() {
 		return this.servers.urls();
+	}
+
+	/**
+	 * Returns the servers to which another client may send changes, and prints the name
+	 * of the installation. If a name is expected, these are only the servers that state
+	 * it now, because that client fails over without a check.
+	 * @param probe the last response of {@link #read}
+	 * @param path the path to read from the other servers
+	 */
+	public List<URI> serversForChanges(Response probe, String path) {
+		this.installation.requireExpected(probe);
+		this.terminal.printInstallation();
+		List<URI> urls = new ArrayList<>(servers());
+		if (this.installation.isEnabled()) {
+			Map<URI, CompletableFuture<Boolean>> answers = new HashMap<>();
+			for (URI url : urls.subList(1, urls.size())) {
+				answers.put(url,
+						CompletableFuture.supplyAsync(() -> statesExpectedName(url, path), Thread::startVirtualThread)
+							.completeOnTimeout(false, StaggeredAttempts.HEAD_START.toMillis(), TimeUnit.MILLISECONDS));
+			}
+			urls.removeIf((url) -> answers.containsKey(url) && !answers.get(url).join());
+		}
+		return urls;
+	}
+
+	private boolean statesExpectedName(URI url, String path) {
+		try {
+			this.installation.requireExpected(fetch(url, path));
+			return true;
+		}
+		catch (IOException | Failure ex) {
+			return false;
+		}
 	}
 
 	/**
@@ -212,10 +274,13 @@ public final class Api {
 	 * @throws Failure if no response arrives
 	 */
 	public Response call(String method, String path, @Nullable Map<String, ?> body, Map<String, String> headers) {
-		if (method.equals("PATCH")) {
-			return executeOnce((url) -> this.patchClient.send(apiUrl(url, path), body, withSecretsHeader(headers)));
-		}
-		return executeOnce((url) -> exchange(open(url, method, path, headers), body));
+		return executeOnce((url) -> {
+			Response response = method.equals("PATCH")
+					? this.patchClient.send(apiUrl(url, path), body, withSecretsHeader(headers))
+					: exchange(open(url, method, path, headers), body);
+			this.terminal.setInstallation(response.installation());
+			return response;
+		});
 	}
 
 	/**
@@ -228,7 +293,13 @@ public final class Api {
 		Attempt<URI, T> attempt = (url) -> {
 			HttpURLConnection connection = open(url, method, path, Map.of());
 			connection.setReadTimeout(TRANSFER_TIMEOUT_MS);
-			return transfer.execute(connection);
+			if (method.equals("GET")) {
+				this.installation.rejectOther(url, connection.getResponseCode(),
+						connection.getHeaderField(InstallationCheck.HEADER));
+			}
+			T result = transfer.execute(connection);
+			this.terminal.setInstallation(connection.getHeaderField(InstallationCheck.HEADER));
+			return result;
 		};
 		if (method.equals("GET")) {
 			selectServer();
@@ -238,8 +309,19 @@ public final class Api {
 	}
 
 	private <T> T executeOnce(Attempt<URI, T> change) {
-		selectServer();
-		return this.servers.executeOnPreferred(change);
+		if (this.installation.isEnabled()) {
+			// The read also selects the server. An older server would ignore a condition
+			// in the change itself.
+			this.installation.requireExpected(read(PROBE));
+		}
+		else {
+			selectServer();
+		}
+		this.terminal.printInstallation();
+		T result = this.servers.executeOnPreferred(change);
+		// Without an earlier read, only the response has the name.
+		this.terminal.printInstallation();
+		return result;
 	}
 
 	private void selectServer() {
@@ -286,8 +368,10 @@ public final class Api {
 	 * @param body the body as text
 	 * @param date the server's time of the response in epoch milliseconds, or 0 if
 	 * unknown
+	 * @param installation the name of the installation, or {@code null} if the response
+	 * states none
 	 */
-	public record Response(URI url, int status, String body, long date) {
+	public record Response(URI url, int status, String body, long date, @Nullable String installation) {
 
 		/**
 		 * Reads the status, the date and the body of a response, including an error
@@ -299,7 +383,7 @@ public final class Api {
 			try (InputStream in = openBody(connection, status)) {
 				String text = (in != null) ? new String(in.readAllBytes(), StandardCharsets.UTF_8) : "";
 				Response response = new Response(URI.create(connection.getURL().toString()), status, text,
-						connection.getDate());
+						connection.getDate(), connection.getHeaderField(InstallationCheck.HEADER));
 				return (connection.getHeaderField("Roster-Stale") != null) ? response.markedStale() : response;
 			}
 		}
@@ -318,7 +402,7 @@ public final class Api {
 		private Response markedStale() {
 			JsonObject marked = parseBody();
 			marked.put("stale", true);
-			return new Response(this.url, this.status, JsonWriter.string(marked), this.date);
+			return new Response(this.url, this.status, JsonWriter.string(marked), this.date, this.installation);
 		}
 
 		/**

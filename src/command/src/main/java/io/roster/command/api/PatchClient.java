@@ -45,7 +45,8 @@ final class PatchClient {
 		}
 		try {
 			HttpResponse<String> response = client.build().send(request.build(), HttpResponse.BodyHandlers.ofString());
-			return new Response(url, response.statusCode(), response.body(), 0);
+			return new Response(url, response.statusCode(), response.body(), 0,
+					response.headers().firstValue(InstallationCheck.HEADER).orElse(null));
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();

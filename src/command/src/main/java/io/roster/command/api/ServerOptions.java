@@ -9,13 +9,14 @@ import java.util.stream.Stream;
 
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.InputFile;
+import io.roster.command.terminal.Terminal;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ScopeType;
 
 /**
- * The options for connecting to a server: its URLs, the API key and the trusted
- * certificates.
+ * The options for connecting to a server: its URLs, the expected installation, the API
+ * key and the trusted certificates.
  */
 public final class ServerOptions {
 
@@ -26,6 +27,11 @@ public final class ServerOptions {
 			description = "The address of registry-server or roster.jar. Several addresses are separated by commas. "
 					+ "By default $ROSTER_URL, or " + DEFAULT_URL + ".")
 	public @Nullable String url;
+
+	@Option(names = "--installation", scope = ScopeType.INHERIT, paramLabel = "NAME",
+			description = "The name of the installation that you expect. At another one, or one without a name, "
+					+ "the command fails and changes nothing. By default $ROSTER_INSTALLATION.")
+	public @Nullable String installation;
 
 	@Option(names = "--key-file", scope = ScopeType.INHERIT, paramLabel = "FILE",
 			description = "The file with the API key. By default, the key is $ROSTER_KEY.")
@@ -47,9 +53,22 @@ public final class ServerOptions {
 	/**
 	 * Creates a client for the given servers, with the configured key and certificates.
 	 */
-	public Api createApi(List<URI> urls) {
-		Api api = new Api(urls, key(), loadTrustedCertificates(urls));
+	public Api createApi(List<URI> urls, Terminal terminal) {
+		Api api = new Api(urls, key(), loadTrustedCertificates(urls), new InstallationCheck(expectedInstallation()),
+				terminal);
 		return this.showsSecrets ? api.withSecrets() : api;
+	}
+
+	private @Nullable String expectedInstallation() {
+		if (this.installation == null) {
+			String variable = System.getenv().getOrDefault("ROSTER_INSTALLATION", "");
+			return variable.isBlank() ? null : variable.strip();
+		}
+		if (this.installation.isBlank()) {
+			// A script's unset variable must not turn the check off.
+			throw new Failure(Failure.USAGE, "--installation is empty. Give it a name, such as prod");
+		}
+		return this.installation.strip();
 	}
 
 	/**

@@ -25,7 +25,7 @@ final class StaggeredAttempts<T> {
 	/**
 	 * The time without any answer after which the next server is asked as well.
 	 */
-	private static final Duration HEAD_START = Duration.ofSeconds(3);
+	static final Duration HEAD_START = Duration.ofSeconds(3);
 
 	private final Queue<URI> remaining;
 

@@ -55,6 +55,8 @@ public final class LockCommand extends Subcommand implements Callable<Integer> {
 
 	private static final int LOCK_SERVICE_PORT = 8770;
 
+	private static final String PROBE = "/locks?limit=1";
+
 	private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(10);
 
 	private static final long RETRY_DELAY_MS = 500;
@@ -162,7 +164,7 @@ public final class LockCommand extends Subcommand implements Callable<Integer> {
 					environment.getOrDefault("ROSTER_CONSOLE_LOCKSERVICE", ""));
 		}
 		List<URI> urls = configured.isBlank() ? server.urls() : ServerOptions.parse(configured);
-		Api api = server.createApi(urls);
+		Api api = server.createApi(urls, terminal());
 		Api.Response response = probeWithRetry(api);
 		if (response.status() == HttpURLConnection.HTTP_NOT_FOUND && configured.isBlank()) {
 			// This is a standalone registry-server, so try lock-service on the same host.
@@ -170,11 +172,11 @@ public final class LockCommand extends Subcommand implements Callable<Integer> {
 				.stream()
 				.map((url) -> URI.create(url.getScheme() + "://" + url.getHost() + ":" + LOCK_SERVICE_PORT))
 				.toList();
-			api = server.createApi(urls);
+			api = server.createApi(urls, terminal());
 			response = probeWithRetry(api);
 		}
 		response.requireSuccess();
-		return api.servers();
+		return api.serversForChanges(response, PROBE);
 	}
 
 	/** A server that does not respond may be restarting. */
@@ -182,7 +184,7 @@ public final class LockCommand extends Subcommand implements Callable<Integer> {
 		long giveUpAt = System.nanoTime() + PROBE_TIMEOUT.toNanos();
 		while (true) {
 			try {
-				return api.read("/locks?limit=1");
+				return api.read(PROBE);
 			}
 			catch (Failure ex) {
 				if (ex.exitCode() != Failure.UNAVAILABLE || System.nanoTime() - giveUpAt >= 0) {

@@ -111,7 +111,7 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
 	}
 
 	private void checkServer(URI url) {
-		Api api = roster().server().createApi(List.of(url));
+		Api api = roster().server().createApi(List.of(url), terminal());
 		try {
 			Api.Response caller = api.read("/caller");
 			checkClock(caller.date());
@@ -145,7 +145,9 @@ public final class DoctorCommand extends Subcommand implements Callable<Integer>
 				"An operator can make a key: see 'Secure Roster' in the documentation.";
 			case HttpURLConnection.HTTP_BAD_REQUEST, HttpURLConnection.HTTP_NOT_FOUND ->
 				"Check that --url or $ROSTER_URL is the address of registry-server, and check any proxy in between.";
-			default -> "Read the log of the server.";
+			default -> (failure.httpStatus() == 0 && failure.exitCode() == Failure.REFUSED)
+					? "Check --url or $ROSTER_URL, and --installation or $ROSTER_INSTALLATION."
+					: "Read the log of the server.";
 		};
 	}
 

@@ -25,7 +25,8 @@ import picocli.CommandLine.Command;
  */
 @Command(name = "status", description = "Say whether all is well, for people and for monitoring.", footer = { "",
 		"If ZooKeeper has a problem, the command lists the state of each member, and names the cause and the remedy. "
-				+ "With --json, quorum is true, false, or null if it is unknown.",
+				+ "With --json, quorum is true, false, or null if it is unknown. "
+				+ "If the installation has a name, it is in the field installation.",
 		"A service without an instance that is up gives the exit code 2, and a service that is partly down gives 1. "
 				+ "One failed instance among many is only named. An instance that has died counts until it is replaced, "
 				+ "for at most an hour. A normal stop does not count. "
@@ -41,6 +42,8 @@ import picocli.CommandLine.Command;
 public final class StatusCommand extends Subcommand implements Callable<Integer> {
 
 	private static final String FINDINGS = "/findings";
+
+	private static final String INSTALLATION = "installation";
 
 	private static final int MAX_LISTED_TASKS = 5;
 
@@ -69,6 +72,9 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 			return Finding.CRITICAL;
 		}
 		printJson();
+		if (this.fields.has(INSTALLATION)) {
+			printTopic("Name", this.fields.getString(INSTALLATION));
+		}
 		this.summary.forEach(this::printTopic);
 		this.findings.forEach(this::print);
 		if (this.findings.isEmpty()) {
@@ -106,9 +112,12 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 	}
 
 	/** Prefers a server that could read all parts. */
-	private static JsonObject readFindings(Api api) {
+	private JsonObject readFindings(Api api) {
 		Api.Response response = api.read(FINDINGS);
 		JsonObject report = response.requireSuccess();
+		if (response.installation() != null) {
+			this.fields.put(INSTALLATION, response.installation());
+		}
 		if (!report.getBoolean("incomplete")) {
 			return report;
 		}

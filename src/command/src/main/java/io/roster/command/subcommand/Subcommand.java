@@ -31,7 +31,7 @@ public abstract class Subcommand {
 	 */
 	public Api createApi() {
 		ServerOptions server = roster().server();
-		return server.createApi(server.urls());
+		return server.createApi(server.urls(), terminal());
 	}
 
 	public Terminal terminal() {

@@ -45,6 +45,10 @@ public final class Terminal {
 
 	private final boolean hasColors = this.isTerminal && System.getenv("NO_COLOR") == null;
 
+	private @Nullable String installation;
+
+	private @Nullable String printedInstallation;
+
 	/**
 	 * Creates an instance that writes to this process's standard output and standard
 	 * error.
@@ -87,6 +91,24 @@ public final class Terminal {
 	 */
 	public void printError(@Nullable String message) {
 		this.err.println("roster: " + escape(String.valueOf(message)));
+	}
+
+	/**
+	 * Remembers the name that the last response has stated, or that it had none.
+	 */
+	public void setInstallation(@Nullable String name) {
+		this.installation = name;
+	}
+
+	/**
+	 * Prints the name of the installation, unless it is unknown or already printed. It
+	 * goes to standard error, because scripts read standard output.
+	 */
+	public void printInstallation() {
+		if (this.installation != null && !this.installation.equals(this.printedInstallation)) {
+			this.printedInstallation = this.installation;
+			printError("installation " + this.installation);
+		}
 	}
 
 	/**
@@ -263,6 +285,7 @@ public final class Terminal {
 	 * standard error, because standard output may contain JSON.
 	 */
 	public void requireYes(String question, InputStream keyboard) {
+		printInstallation();
 		this.err.println(escape(question) + " Type yes:");
 		Scanner input = new Scanner(keyboard, StandardCharsets.UTF_8);
 		if (!input.hasNextLine() || !input.nextLine().strip().equalsIgnoreCase("yes")) {

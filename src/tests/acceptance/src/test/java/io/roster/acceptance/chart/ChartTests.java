@@ -122,6 +122,19 @@ class ChartTests {
 	}
 
 	@Test
+	void bothServicesGetTheNameOfTheInstallation() {
+		Manifests manifests = Manifests.rendered("roster", "1.33",
+				Map.of("installationName", "prod", "demos.enabled", true));
+		assertThat(manifests.all("Deployment"))
+			.filteredOn(
+					(each) -> "prod".equals(environment(map(each, "spec", "template")).get("ROSTER_INSTALLATION_NAME")))
+			.map((each) -> text(each, "metadata", "name"))
+			.containsExactlyInAnyOrder("registry-server", "lock-service");
+		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", Map.of("installationName", "two words")))
+			.hasMessageContaining("installationName");
+	}
+
+	@Test
 	void aTestThatPassedLeavesNoPodBehind() {
 		assertThat(map(Manifests.rendered("roster", "1.33", Map.of()).object("Pod", "test-locks"), "metadata",
 				"annotations"))
