@@ -155,6 +155,23 @@ class ConfigFileTests {
 	}
 
 	@Test
+	void otherProfilesAreNamedButHaveNoValues() {
+		Map<String, String> texts = Map.of("a.yml", """
+				size: 1
+				---
+				spring.config.activate.on-profile: dev, test
+				size: 2
+				---
+				spring.config.activate.on-profile: prod
+				size: 3
+				""", "a-us.yml", "broken: [");
+		ConfigFile values = new RepositoryFiles("a", texts, "test"::equals, new Expansion()).values();
+		assertThat(values.profiles()).isEqualTo(Map.of("", Map.of("size", "1"), "test", Map.of("size", "2")));
+		assertThat(values.foundProfiles()).containsExactly("dev", "prod", "test", "us");
+		assertThat(values.problems()).isEmpty();
+	}
+
+	@Test
 	void theFilesOfAnApplicationShareTheLimit() {
 		String text = "text: &text " + "x".repeat(60_000) + "\n" + lines(40, "k%d: *text\n");
 		assertThat(ConfigFile.read(text, null).valuesOf("")).hasSize(41);

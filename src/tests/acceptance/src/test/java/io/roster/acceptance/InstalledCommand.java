@@ -73,15 +73,27 @@ public final class InstalledCommand {
 	public Answer run(String... arguments) throws IOException, InterruptedException {
 		List<String> command = new ArrayList<>(List.of(this.program.toString()));
 		command.addAll(List.of(arguments));
+		return run(new ProcessBuilder(command));
+	}
+
+	/** Runs a shell script that calls the command, and waits for its end. */
+	Answer runScript(Path directory, String script) throws IOException, InterruptedException {
+		ProcessBuilder builder = new ProcessBuilder("sh", "-ec", script).directory(directory.toFile());
+		builder.environment().put("PATH", folder() + ":" + System.getenv("PATH"));
+		return run(builder);
+	}
+
+	private Answer run(ProcessBuilder builder) throws IOException, InterruptedException {
 		Path output = Files.createTempFile(this.program.getParent(), "output", null);
-		ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+		builder.redirectErrorStream(true).redirectOutput(output.toFile());
 		builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
 		builder.environment().putAll(this.environment);
 		Process process = builder.start();
 		try {
 			process.getOutputStream().write(this.input.getBytes(StandardCharsets.UTF_8));
 			process.getOutputStream().close();
-			assertThat(process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).as("the end of %s", command).isTrue();
+			assertThat(process.waitFor(BOUND.toSeconds(), TimeUnit.SECONDS)).as("the end of %s", builder.command())
+				.isTrue();
 			return new Answer(process.exitValue(), Files.readString(output));
 		}
 		finally {
