@@ -89,13 +89,18 @@ access:
   existingSecret: ""
 
   # Additional API keys. Each entry has a principal, a role (viewer, client or operator) and the hash of the key. The
-  # hash is not secret.
+  # hash is not secret. A viewer or a client can also have applications, whose configuration it may change in all
+  # profiles. A name may end with *.
   #
   # For example:
   #   apiKeys:
   #     - principal: billing
   #       role: client
   #       hash: <SHA-256 hash of the key>
+  #     - principal: orders-pipeline
+  #       role: viewer
+  #       hash: <SHA-256 hash of the key>
+  #       applications: [orders, orders-*]
   apiKeys: []
 
   # Settings for accepting JSON Web Tokens in addition to API keys.
@@ -114,6 +119,14 @@ access:
       viewer: []
       client: []
       operator: []
+
+    # Groups in that claim that may change the configuration of some applications. Their members also need a role.
+    #
+    # For example:
+    #   grants:
+    #     - group: team-orders
+    #       applications: [orders, orders-*]
+    grants: []
 
   # Settings for signing in to the console with OpenID Connect.
   signIn:

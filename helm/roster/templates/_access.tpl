@@ -44,6 +44,10 @@ Arguments: root, suffix (such as "access").
   value: {{ $key.role }}
 - name: {{ $prefix }}_HASH
   value: {{ $key.hash | quote }}
+{{- with $key.applications }}
+- name: {{ $prefix }}_APPLICATIONS
+  value: {{ join "," . | quote }}
+{{- end }}
 {{- end }}
 {{- /* The Secret's optional additional key comes last, because a list of properties must have no gaps. */}}
 {{- $lastIndex := add 3 (len (.Values.access.apiKeys | default list)) }}
@@ -72,6 +76,12 @@ Arguments: root, suffix (such as "access").
 - name: ROSTER_ACCESS_JWT_GROUPS_{{ $role | upper }}_{{ $i }}
   value: {{ $group | quote }}
 {{- end }}
+{{- end }}
+{{- range $i, $grant := .grants }}
+- name: ROSTER_ACCESS_JWT_GRANTS_{{ $i }}_GROUP
+  value: {{ $grant.group | quote }}
+- name: ROSTER_ACCESS_JWT_GRANTS_{{ $i }}_APPLICATIONS
+  value: {{ join "," $grant.applications | quote }}
 {{- end }}
 {{- end }}
 {{- end }}

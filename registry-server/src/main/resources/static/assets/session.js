@@ -79,7 +79,7 @@ let onSignedOut = () => {};
 
 /**
  * Identifies the user. Calls signedIn after the sign-in, and signedOut when the server no longer
- * accepts the credentials. Another sign-in, or a weaker role, loads the page again, so that no view
+ * accepts the credentials. Another sign-in, or fewer rights, load the page again, so that no view
  * shows what it has loaded before.
  */
 export function startSession(signedIn, signedOut) {
@@ -107,14 +107,14 @@ export function startSession(signedIn, signedOut) {
     });
 }
 
-/** Reloads the signed-in user, whose role may have changed with a renewal. */
+/** Reloads the signed-in user, whose rights may have changed with a renewal. */
 async function reloadCaller() {
   if (!state.caller) {
     return;
   }
   try {
     const caller = await callApi('GET', 'caller');
-    if (state.caller && ROLES.indexOf(caller.role) < ROLES.indexOf(state.caller.role)) {
+    if (state.caller && hasLostRights(state.caller, caller)) {
       location.reload();
     } else if (state.caller) {
       state.caller = caller;
@@ -123,6 +123,16 @@ async function reloadCaller() {
   } catch {
     // Keep the previous role.
   }
+}
+
+/** A replica of the last release sends no applications. */
+const grantOf = (caller) => caller?.applications ?? [];
+
+function hasLostRights(before, now) {
+  return (
+    ROLES.indexOf(now.role) < ROLES.indexOf(before.role) ||
+    grantOf(before).some((name) => !grantOf(now).includes(name))
+  );
 }
 
 /** Shows the sign-in form, and treats the current user as signed out. */
@@ -182,6 +192,22 @@ async function loadCaller() {
 export function hasRole(role) {
   return state.caller !== null && ROLES.indexOf(state.caller.role) >= ROLES.indexOf(role);
 }
+
+/**
+ * Returns whether the user may change the values of an application, and see its secrets. The
+ * server's ApplicationGrant has the same rule.
+ * @param context the application's name, with or without a profile
+ */
+export function mayConfigure(context) {
+  const [application] = context.split(',');
+  const matches = (name) =>
+    name.endsWith('*') && application !== 'application'
+      ? application.startsWith(name.slice(0, -1))
+      : name === application;
+  return hasRole('operator') || grantOf(state.caller).some(matches);
+}
+
+export const mayConfigureAny = () => hasRole('operator') || grantOf(state.caller).length > 0;
 
 /**
  * Returns an error message for the first character that is not printable ASCII, or null if there is

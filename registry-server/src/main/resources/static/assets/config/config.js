@@ -6,7 +6,7 @@ import { fieldValue } from '../focus.js';
 import { apiPath, secrets } from '../api.js';
 import { redraw, state } from '../store.js';
 import { link, navigateTo, replaceRoute } from '../router.js';
-import { hasRole } from '../session.js';
+import { mayConfigure, mayConfigureAny } from '../session.js';
 import { renderError } from '../dialog.js';
 import {
   describeScope,
@@ -164,6 +164,7 @@ function renderApplications(selected) {
   const count = groupProfiles(applications.applications).length;
   const allLink = html`<a href=${link('config')}>${t('config.showall', { count })}</a>`;
   const onAdd = () => askAdd(isLoaded(selected) ? selectedConfig : null, load);
+  const mayAdd = selected ? mayConfigure(selected) : mayConfigureAny();
   const addButtons = html`<button class="quiet small new" @click=${askNewApplication}>
       ${t('editor.new')}
     </button>
@@ -183,7 +184,7 @@ function renderApplications(selected) {
         .value=${fieldValue(searchText)}
         @input=${onSearchInput}
       />
-      ${hasRole('operator') ? addButtons : nothing}
+      ${mayAdd ? addButtons : nothing}
     </div>
     ${selected ? nothing : renderListOrResults()}
   </section>`;

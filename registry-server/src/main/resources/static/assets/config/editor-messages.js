@@ -23,6 +23,7 @@ addMessages({
       'elements may have moved. Your text replaces all elements.',
     'editor.replaced': '{count} of its changes {count|has|have} been undone or replaced since.',
     'editor.new': 'New application',
+    'editor.new.refused': 'You may not configure {application}.',
     'editor.new.text': 'Enter its spring.application.name. Then paste its application.yml, with ' +
       'all profiles.',
     'editor.twice': 'Lines {first} and {line} both set {key}. Remove one of them.',
@@ -63,6 +64,7 @@ addMessages({
     'editor.lists': '在您编辑期间，有人修改了列表 {lists}，其元素可能已移动。您的文本将替换全部元素。',
     'editor.replaced': '其中 {count} 处改动此后已被撤销或替换。',
     'editor.new': '新建应用',
+    'editor.new.refused': '您无权配置 {application}。',
     'editor.new.text': '请输入应用的 spring.application.name，然后粘贴其 application.yml，可包含所有环境。',
     'editor.twice': '第 {first} 行和第 {line} 行都设置了 {key}。请移除其中一行。',
     'editor.masked.list': '列表 {list} 含有掩码，掩码不会随元素移动。请取消，选择“显示机密”，然后重新编辑文本。',

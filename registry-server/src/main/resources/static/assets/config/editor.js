@@ -6,7 +6,7 @@ import { apiPath, secrets } from '../api.js';
 import { openDialog, renderError } from '../dialog.js';
 import { redraw } from '../store.js';
 import { navigateTo } from '../router.js';
-import { hasRole } from '../session.js';
+import { mayConfigure } from '../session.js';
 import { hasMasks } from '../shared/secrets.js';
 import { byKey, nameKeys, renderApplicationField } from './changes.js';
 import { askWrite, renderEmptyReview, reviewDraft } from './editor-review.js';
@@ -128,6 +128,9 @@ export function askNewApplication() {
       const application = fields.application.trim();
       // The server checks the name.
       await readInTime(apiPath`config/${application}`);
+      if (!mayConfigure(application)) {
+        throw new Error(t('editor.new.refused', { application }));
+      }
       addDraft(application);
       navigateTo('config', [application]);
     },
@@ -230,7 +233,7 @@ function renderDraft(draft, onChanged, linkTo) {
   </div>`;
 }
 
-export const isEditing = (application) => hasRole('operator') && drafts.has(application);
+export const isEditing = (application) => mayConfigure(application) && drafts.has(application);
 
 /**
  * Renders the open editor of an application. Calls onChanged after it has written a step, and
@@ -247,7 +250,7 @@ export function renderEditor({ application, properties }, onChanged, linkTo) {
 }
 
 export function renderEditorButton(config) {
-  if (!hasRole('operator')) {
+  if (!mayConfigure(config.application)) {
     return nothing;
   }
   return html`<button id="editor-open" class="quiet" @click=${() => openEditor(config)}>

@@ -4,7 +4,7 @@ import { html, nothing, repeat } from '../lib.js';
 import { t, formatTime } from '../i18n.js';
 import { apiPath, secrets } from '../api.js';
 import { redraw, state } from '../store.js';
-import { hasRole } from '../session.js';
+import { mayConfigure } from '../session.js';
 import { link, navigateTo } from '../router.js';
 import { renderDiff } from '../shared/diff.js';
 import { hasMasks, renderSecretsButton } from '../shared/secrets.js';
@@ -104,7 +104,7 @@ export function renderHistory(config, { application, key, versions }, query, onC
   return html`<section class="card" id="versions">
       <div class="title">
         <h2><code>${key}</code></h2>
-        ${renderSecretsButton(versions, onChanged)}
+        ${renderSecretsButton(versions, onChanged, application)}
       </div>
       <div class="scroll" tabindex="0" role="region" aria-label=${t('config.history')}>
         <table class="properties stack">
@@ -140,7 +140,7 @@ function renderVersionRow(config, key, onChanged, entry) {
 }
 
 function renderRollBackButton(config, key, onChanged, entry) {
-  const canRollBack = hasRole('operator') && !entry.current && entry.value !== null;
+  const canRollBack = mayConfigure(config.application) && !entry.current && entry.value !== null;
   if (!canRollBack) {
     return nothing;
   }
@@ -295,7 +295,7 @@ function renderStep(application, step, onChanged) {
       <td class="acts">
         <div>
           ${renderButton('diff', () => toggleDiff(application, version), Boolean(attempt?.diff))}
-          ${hasRole('operator') ? reversalButtons : nothing}
+          ${mayConfigure(application) ? reversalButtons : nothing}
         </div>
       </td>
     </tr>
@@ -303,7 +303,7 @@ function renderStep(application, step, onChanged) {
 }
 
 function renderBeforeButton(application, version, onChanged) {
-  if (!hasRole('operator')) {
+  if (!mayConfigure(application)) {
     return nothing;
   }
   return html`<button
@@ -324,7 +324,8 @@ function renderResult(application, { action, version, problem, offer, diff }, on
     loadDiff(application, version);
     onChanged();
   };
-  const renderChanges = () => html`${renderStepDiff(diff)}${renderSecretsButton(diff.changes, reload)}`;
+  const renderChanges = () =>
+    html`${renderStepDiff(diff)}${renderSecretsButton(diff.changes, reload, application)}`;
   return html`<tr>
     <td colspan="5" id="step-result">${diff ? renderChanges() : renderProblem()}</td>
   </tr>`;

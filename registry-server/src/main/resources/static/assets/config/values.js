@@ -5,7 +5,7 @@ import { t, formatTime } from '../i18n.js';
 import { fieldValue } from '../focus.js';
 import { redraw } from '../store.js';
 import { link } from '../router.js';
-import { hasRole } from '../session.js';
+import { mayConfigure } from '../session.js';
 import { renderSecretsButton } from '../shared/secrets.js';
 import { breakable } from './breakable.js';
 import { askEdit, askRemove, byKey } from './changes.js';
@@ -90,7 +90,7 @@ function renderFilters(config, all, found, onChanged) {
       </select>
     </label>
     <p class="soft" role="status">${t('config.found', { found: found.length, all: all.length })}</p>
-    ${renderSecretsButton(all, onChanged)} ${renderEditorButton(config)}
+    ${renderSecretsButton(all, onChanged, config.application)} ${renderEditorButton(config)}
   </div>`;
 }
 
@@ -116,8 +116,8 @@ function renderValue(value, isOpen) {
   return html`<code class="preview">${showLineBreaks(text, breakable)}</code>`;
 }
 
-function renderOperatorButton(label, key, style, action) {
-  if (!hasRole('operator')) {
+function renderChangeButton(application, label, key, style, action) {
+  if (!mayConfigure(application)) {
     return nothing;
   }
   return html`<button class="small ${style}" aria-label="${label}: ${key}" @click=${action}>
@@ -148,7 +148,7 @@ function renderDetails(config, property, onChanged) {
               aria-label="${t('config.history')}: ${key}"
               >${t('config.history')}</a
             >
-            ${renderOperatorButton(t('config.delete'), key, 'harm', onDelete)}
+            ${renderChangeButton(application, t('config.delete'), key, 'harm', onDelete)}
           </div>
         </div>
         ${renderInstancesByState(property.usage)}
@@ -180,7 +180,7 @@ function renderRow(config, property, onChanged) {
           ${renderUsageBadge(usage)}
         </button>
       </td>
-      <td class="acts">${renderOperatorButton(t('config.edit'), key, 'quiet', onEdit)}</td>
+      <td class="acts">${renderChangeButton(application, t('config.edit'), key, 'quiet', onEdit)}</td>
     </tr>
     ${isOpen ? renderDetails(config, property, onChanged) : nothing}`;
 }

@@ -1,9 +1,9 @@
-// The button that lets an operator see secrets. The server decides what is secret, and masks it.
+// The button that shows secrets. The server decides what is secret, and masks it.
 
 import { html, nothing } from '../lib.js';
 import { addMessages, t } from '../i18n.js';
 import { secrets } from '../api.js';
-import { hasRole } from '../session.js';
+import { hasRole, mayConfigure } from '../session.js';
 import { redraw } from '../store.js';
 
 addMessages({
@@ -28,10 +28,12 @@ export const hasMasks = (objects) => objects.some((object) => object?.masked);
  * Renders the button that shows or hides secrets, if there is something to show or to hide.
  * @param objects the server's objects that the page displays
  * @param reload loads them again
+ * @param application the application that they belong to. Without one, only an operator gets the button
  */
-export function renderSecretsButton(objects, reload) {
+export function renderSecretsButton(objects, reload, application) {
   const areShown = secrets.areShown();
-  if (!hasRole('operator') || !(areShown || hasMasks(objects))) {
+  const maySee = application ? mayConfigure(application) : hasRole('operator');
+  if (!maySee || !(areShown || hasMasks(objects))) {
     return nothing;
   }
   const onClick = () => {

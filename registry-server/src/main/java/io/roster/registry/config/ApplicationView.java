@@ -35,7 +35,7 @@ record ApplicationView(
 
 	@Override
 	public ApplicationView maskedFor(SecretAccess access) {
-		if (!access.masks(this.application)) {
+		if (!access.masksByRole()) {
 			return this;
 		}
 		Map<String, String> values = new HashMap<>();

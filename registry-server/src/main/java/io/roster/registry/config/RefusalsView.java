@@ -34,7 +34,7 @@ public record RefusalsView(@Schema(description = "How many there are", example =
 			@JsonIgnore @Nullable String maskedReason) {
 
 		Refused maskedFor(SecretAccess access) {
-			if (!access.masks(this.application)) {
+			if (!access.masksByRole()) {
 				return this;
 			}
 			return new Refused(this.application, this.key, this.deleted, this.instances, this.maskedReason,

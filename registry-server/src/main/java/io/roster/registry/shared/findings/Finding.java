@@ -51,15 +51,14 @@ public record Finding(
 	}
 
 	/**
-	 * Returns a copy that is replaced for callers who may not read the secrets of the
-	 * subject, which must be an application.
+	 * Returns a copy that is replaced for callers who may not read all secrets.
 	 */
 	public Finding maskedAs(Finding masked) {
 		return new Finding(this.kind, this.level, this.subject, this.arguments, this.text, this.detail, masked);
 	}
 
 	public Finding maskedFor(SecretAccess access) {
-		return (this.masked != null && access.masks(this.subject)) ? this.masked : this;
+		return (this.masked != null && access.masksByRole()) ? this.masked : this;
 	}
 
 	/**

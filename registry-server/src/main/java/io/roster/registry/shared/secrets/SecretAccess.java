@@ -82,7 +82,10 @@ public final class SecretAccess {
 		return new SecretAccess(this.masks, this.grant, false);
 	}
 
-	/** Returns whether the caller gets masks where only the role counts, as in znodes. */
+	/**
+	 * Returns whether the caller gets masks where only the role counts: in znodes, and in
+	 * the reason of a refusal, which can quote a value of another application.
+	 */
 	public boolean masksByRole() {
 		return this.masks;
 	}

@@ -144,7 +144,9 @@ class SecretsTests {
 				if (read(url, isStream, this.operator).contains(SECRET)) {
 					showSecrets.add(route.getKey());
 				}
-				if (read(url, isStream, this.owner).contains(SECRET)) {
+				String forOwner = read(url, isStream, this.owner);
+				assertThat(forOwner).as("a quotation in %s", url).doesNotContain(SECRET + "' 1");
+				if (forOwner.contains(SECRET)) {
 					showOwnSecrets.add(route.getKey());
 				}
 				for (String[] caller : List.of(this.viewer, this.client, this.maskedOperator, this.neighbour,
@@ -153,12 +155,11 @@ class SecretsTests {
 				}
 			}
 		}
-		assertThat(showSecrets).contains("/api/v1/changes", "/api/v1/config", CONFIG + "{application}",
-				CONFIG + "{application}/history/rollback", CONFIG + "{application}/history/undo",
-				CONFIG + "{application}/history/steps/{version}", CONFIG + "{application}/{key}/versions",
-				"/api/v1/console/stream", "/api/v1/znodes");
-		assertThat(showOwnSecrets).containsExactlyInAnyOrderElementsOf(
-				showSecrets.stream().filter((route) -> !route.startsWith("/api/v1/znodes")).toList());
+		assertThat(showOwnSecrets).containsExactlyInAnyOrder("/api/v1/changes", "/api/v1/config",
+				CONFIG + "{application}", CONFIG + "{application}/history/rollback",
+				CONFIG + "{application}/history/undo", CONFIG + "{application}/history/steps/{version}",
+				CONFIG + "{application}/{key}/versions", "/api/v1/console/stream");
+		assertThat(showSecrets).containsAll(showOwnSecrets).contains("/api/v1/znodes");
 		assertThat(read("/api/v1/console/stream?secrets=mask", true, this.operator)).contains(MASK)
 			.doesNotContain(SECRET);
 		Problems.assertProblem(this.api.get("/api/v1/ensemble/backup", this.client), 403, "forbidden");

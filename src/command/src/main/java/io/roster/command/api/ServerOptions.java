@@ -43,7 +43,7 @@ public final class ServerOptions {
 	public @Nullable Path cacert;
 
 	@Option(names = "--show-secrets", scope = ScopeType.INHERIT,
-			description = "Print passwords and other secrets instead of ******. Only an operator may.")
+			description = "Print passwords and other secrets instead of ******. Needs an operator, or credentials for that application.")
 	public boolean showsSecrets;
 
 	private final InputFile keyContent = new InputFile();

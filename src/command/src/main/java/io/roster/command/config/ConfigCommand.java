@@ -46,7 +46,7 @@ public final class ConfigCommand extends Subcommand {
 	 * application has no properties to show
 	 */
 	@Command(description = "Show the applications, the properties of one, or one value, and which instances use them. "
-			+ "With KEY, it prints the real value of a secret, which only an operator may read.")
+			+ "With KEY, it prints the real value of a secret, if you may configure the application.")
 	int get(@Parameters(arity = "0..1", paramLabel = "APPLICATION",
 			description = APPLICATION) @Nullable String application,
 			@Parameters(arity = "0..1", paramLabel = "KEY", description = KEY) @Nullable String key) {
@@ -82,7 +82,7 @@ public final class ConfigCommand extends Subcommand {
 		Api.Response unmasked = api.withSecrets().read(Api.path("/config/%s", application));
 		if (unmasked.status() == HttpURLConnection.HTTP_FORBIDDEN) {
 			throw new Failure(Failure.REFUSED,
-					"%s of %s has a secret, which only an operator may read".formatted(key, application));
+					"%s of %s has a secret, which these credentials may not read".formatted(key, application));
 		}
 		return unmasked;
 	}

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "export",
 		description = "Print the properties of an application as a file, with a document for each of its profiles. "
-				+ "An operator gets the secrets, and a viewer gets masks.")
+				+ "It has the secrets if you may configure the application, and otherwise masks.")
 final class ConfigExportCommand extends Subcommand implements Runnable {
 
 	private static final String ACTIVATE = "spring.config.activate.";
@@ -61,7 +61,7 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 		if (unmasked.status() != HttpURLConnection.HTTP_FORBIDDEN) {
 			return unmasked.requireCurrent();
 		}
-		terminal().printError("the export has %s in place of the secrets of %s, which only an operator may read"
+		terminal().printError("the export has %s in place of the secrets of %s, which these credentials may not read"
 			.formatted(ConfigEdit.MASK, name));
 		return found;
 	}

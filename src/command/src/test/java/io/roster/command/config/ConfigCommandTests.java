@@ -103,7 +103,7 @@ class ConfigCommandTests {
 		this.server.answer("GET /config/db",
 				"{'properties':{'password':{'value':'******','masked':true},'pool':{'value':'5'}}}");
 		this.server.answerWithSecrets("GET /config/db", 403, "{}");
-		this.server.run("config", "get", "db", "password").assertFailed(1, "only an operator may read");
+		this.server.run("config", "get", "db", "password").assertFailed(1, "these credentials may not read");
 		assertThat(this.server.run("config", "get", "db", "pool").lines()).containsExactly("5");
 		Run export = this.server.run("config", "export", "db");
 		export.assertFailed(0, "in place of the secrets of db");

@@ -12,7 +12,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.json.JsonMapper;
 
+import org.springframework.boot.context.properties.bind.Binder;
+import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.diagnostics.FailureAnalyzedException;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.util.unit.DataSize;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -59,6 +62,18 @@ class ApplicationGrantTests {
 			.withMessageContaining("may configure all applications");
 		assertThatExceptionOfType(FailureAnalyzedException.class).isThrownBy(() -> sessions("ops", List.of("orders")))
 			.withMessageContaining("may configure all applications");
+	}
+
+	@Test
+	void theVariablesOfTheChartAreBound() {
+		var variables = new SystemEnvironmentPropertySource("systemEnvironment",
+				Map.of("ROSTER_ACCESS_APIKEYS_0_APPLICATIONS", "orders,orders-*", "ROSTER_ACCESS_JWT_GRANTS_0_GROUP",
+						"CN=orders,DC=example", "ROSTER_ACCESS_JWT_GRANTS_0_APPLICATIONS", "orders"));
+		AccessProperties bound = new Binder(ConfigurationPropertySources.from(variables)).bindOrCreate("roster.access",
+				AccessProperties.class);
+		assertThat(bound.apiKeys().getFirst().applications()).containsExactly("orders", "orders-*");
+		assertThat(bound.jwt().grants())
+			.containsExactly(new AccessProperties.Grant("CN=orders,DC=example", List.of("orders")));
 	}
 
 	@Test

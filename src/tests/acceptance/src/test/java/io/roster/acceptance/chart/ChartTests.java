@@ -332,6 +332,25 @@ class ChartTests {
 	}
 
 	@Test
+	void aKeyAndAGroupGetTheirApplications() {
+		Map<String, ?> values = and(SIGN_IN,
+				Map.of("access.apiKeys[0].principal", "orders", "access.apiKeys[0].role", "viewer",
+						"access.apiKeys[0].hash", "0a".repeat(32), "access.apiKeys[0].applications[0]", "orders",
+						"access.apiKeys[0].applications[1]", "orders-*", "access.jwt.grants[0].group", "team orders",
+						"access.jwt.grants[0].applications[0]", "*"));
+		Manifests manifests = Manifests.rendered("roster", "1.33", values);
+		assertThat(environment(map(manifests.object("Deployment", "registry-server"), "spec", "template")))
+			.containsEntry("ROSTER_ACCESS_APIKEYS_3_APPLICATIONS", "orders,orders-*")
+			.containsEntry("ROSTER_ACCESS_JWT_GRANTS_0_GROUP", "team orders")
+			.containsEntry("ROSTER_ACCESS_JWT_GRANTS_0_APPLICATIONS", "*");
+		for (Map<String, ?> wrong : List.of(Map.of("access.apiKeys[0].role", "operator"),
+				Map.of("access.apiKeys[0].applications[0]", "*-eu"))) {
+			assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", and(values, wrong)))
+				.hasMessageContaining("/access/apiKeys/0");
+		}
+	}
+
+	@Test
 	void anIssuerOfTokensNeedsAnAudience() {
 		Map<String, ?> issuer = Map.of("access.jwt.issuerUri", "https://issuer.test");
 		assertThatThrownBy(() -> Manifests.rendered("roster", "1.33", issuer))

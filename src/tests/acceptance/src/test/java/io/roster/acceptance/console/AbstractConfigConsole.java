@@ -19,7 +19,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Base class for browser tests of the configuration. Each class gets a browser, and a
- * server with the operators ann and bob and the viewer vic.
+ * server with the operators ann and bob, the viewer vic, and tom, who may configure
+ * {@code team-*}.
  */
 @NullMarked
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -31,6 +32,8 @@ abstract class AbstractConfigConsole {
 
 	static final String VIEWER = ApiKeys.random();
 
+	static final String TEAM = ApiKeys.random();
+
 	private final List<String> scriptErrors = new CopyOnWriteArrayList<>();
 
 	CallScene server;
@@ -41,7 +44,8 @@ abstract class AbstractConfigConsole {
 	void start(@TempDir Path folder) {
 		this.server = new CallScene(folder, Stream
 			.of(ApiKeys.properties(0, "ann", "operator", OPERATOR), ApiKeys.properties(1, "bob", "operator", COLLEAGUE),
-					ApiKeys.properties(2, "vic", "viewer", VIEWER))
+					ApiKeys.properties(2, "vic", "viewer", VIEWER), ApiKeys.properties(3, "tom", "viewer", TEAM),
+					Stream.of("roster.access.api-keys[3].applications=team-*"))
 			.flatMap((properties) -> properties)
 			.toArray(String[]::new));
 		this.chromium = new Chromium();

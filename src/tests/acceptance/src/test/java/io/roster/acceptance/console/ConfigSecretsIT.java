@@ -1,6 +1,7 @@
 package io.roster.acceptance.console;
 
 import com.microsoft.playwright.Locator;
+import com.microsoft.playwright.options.AriaRole;
 import io.roster.acceptance.Http;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.Tag;
@@ -13,6 +14,35 @@ import static org.assertj.core.api.Assertions.assertThat;
 @NullMarked
 @Tag("console")
 class ConfigSecretsIT extends AbstractConfigConsole {
+
+	@Test
+	void aTeamGetsTheButtonsAndSecretsOfItsOwnApplications() {
+		for (String application : new String[] { "team-a,prod", "foreign" }) {
+			write(application, "first", set("db.password", "sesame"), set("size", "1"));
+		}
+		try (ConsolePage console = open("config/team-a,prod", TEAM)) {
+			console.button("Show secrets").click();
+			assertThat(console.row("db.password")).containsText("sesame");
+			assertThat(console.button("Add property")).isVisible();
+			console.button("Edit as text").click();
+			console.main().locator("textarea").fill("db.password: sesame\nsize: 2");
+			console.button("Show the difference").click();
+			console.dialog().getByLabel("Reason").fill("larger");
+			console.agree("Write the step");
+			assertThat(console.row("size")).containsText("2");
+
+			console.go("config/team-a?tab=steps");
+			assertThat(console.row("tom").getByRole(AriaRole.BUTTON)).hasCount(3);
+
+			console.go("config/foreign");
+			assertThat(console.row("db.password")).containsText("******");
+			for (String button : new String[] { "Show secrets", "Add property", "Edit as text", "Edit: size" }) {
+				assertThat(console.button(button)).hasCount(0);
+			}
+			console.go("config/foreign?tab=steps");
+			assertThat(console.row("first").getByRole(AriaRole.BUTTON)).hasText("Difference");
+		}
+	}
 
 	@Test
 	void anOperatorSeesSecretsUntilLeavingThePage() {
