@@ -4,6 +4,7 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -276,7 +277,7 @@ final class ConsoleBenchmark {
 
 	/** Adds the milliseconds of an array that the page has. */
 	private static void add(Samples samples, Page page, String array) {
-		for (Object millis : (List<?>) page.evaluate(array)) {
+		for (Object millis : (List<?>) Objects.requireNonNull(page.evaluate(array))) {
 			samples.add((long) (((Number) millis).doubleValue() * 1e6));
 		}
 	}

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import io.roster.acceptance.InstalledCommand;
@@ -42,7 +43,8 @@ final class Operator implements AutoCloseable {
 		try (ConsolePage console = openOverview()) {
 			AWAIT.untilAsserted(() -> {
 				List<?> lines = (List<?>) console.page().locator(".attention > li").evaluateAll(OVERVIEW_LINES);
-				assertLines("the overview", lines.stream().map(String::valueOf).toList(), expected);
+				assertLines("the overview", Objects.requireNonNull(lines).stream().map(String::valueOf).toList(),
+						expected);
 			});
 		}
 	}

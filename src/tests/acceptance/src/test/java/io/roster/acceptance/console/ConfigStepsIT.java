@@ -1,5 +1,6 @@
 package io.roster.acceptance.console;
 
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 import com.microsoft.playwright.Locator;
@@ -165,7 +166,7 @@ class ConfigStepsIT extends AbstractConfigConsole {
 			assertThat(console.text("A step is one change")).isVisible();
 			console.row("import 3").locator("summary").click();
 			assertThat(console.row("import 3").getByRole(AriaRole.LISTITEM)).hasCount(400);
-			assertThat(console.row("import 3").boundingBox().height).isLessThan(600);
+			assertThat(Objects.requireNonNull(console.row("import 3").boundingBox()).height).isLessThan(600);
 			assertThat(console.width()).isEqualTo(PHONE);
 			console.button("Undo step " + last).click();
 			assertThat(console.dialog()).containsText("400 properties get their earlier value");

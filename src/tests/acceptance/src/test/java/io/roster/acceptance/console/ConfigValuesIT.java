@@ -2,6 +2,7 @@ package io.roster.acceptance.console;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.AriaRole;
@@ -70,7 +71,7 @@ class ConfigValuesIT {
 			assertThat(console.text("is not a whole number")).isInViewport();
 			assertThat(keys(console).nth(1)).hasText("server.shutdown");
 			assertThat(table.locator(".pill")).hasCount(60);
-			assertThat(table.boundingBox().height).isLessThan(maxHeight);
+			assertThat(Objects.requireNonNull(table.boundingBox()).height).isLessThan(maxHeight);
 
 			console.row(ConfigScene.REFUSED).locator("[aria-expanded]").click();
 			assertThat(console.text("127.0.0.1:8001")).isVisible();

@@ -8,6 +8,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -279,7 +280,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 				console.show(view);
 				Locator names = console.main().locator("table.stack th > a, table.values th > a");
 				for (Locator button : console.page().getByRole(AriaRole.BUTTON).or(names).all()) {
-					assertThat(button.boundingBox().height).as(view + ": " + button.innerText())
+					assertThat(Objects.requireNonNull(button.boundingBox()).height).as(view + ": " + button.innerText())
 						.isGreaterThanOrEqualTo(44);
 				}
 			}
@@ -326,7 +327,8 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			assertThat(console.row("ride.price").first()).containsText("3.25");
 			assertThat(console.page().getByLabel("From")).containsText("anonymous");
 			console.page().setViewportSize(PHONE, 900);
-			assertThat(console.text("until the last bike").first().boundingBox().x).as("beside its label")
+			assertThat(Objects.requireNonNull(console.text("until the last bike").first().boundingBox()).x)
+				.as("beside its label")
 				.isGreaterThan(100);
 		}
 	}
@@ -443,7 +445,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 				link.click();
 				assertThat(link).hasAttribute("aria-current", "page");
 				assertThat(link).isHidden();
-				assertThat(header.boundingBox().height).as("two rows").isLessThan(TWO_ROWS);
+				assertThat(Objects.requireNonNull(header.boundingBox()).height).as("two rows").isLessThan(TWO_ROWS);
 			}
 			console.button("Menu").click();
 			assertThat(console.button("Light or dark")).isInViewport();

@@ -2,6 +2,7 @@ package io.roster.acceptance.console;
 
 import java.net.URI;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 import com.deque.html.axecore.playwright.AxeBuilder;
@@ -102,7 +103,10 @@ public final class ConsolePage implements AutoCloseable {
 		}
 		// On a phone they are in a menu.
 		links.first().waitFor(new Locator.WaitForOptions().setState(WaitForSelectorState.ATTACHED));
-		return links.all().stream().map((link) -> link.getAttribute("href").substring("#/".length())).toList();
+		return links.all()
+			.stream()
+			.map((link) -> Objects.requireNonNull(link.getAttribute("href")).substring("#/".length()))
+			.toList();
 	}
 
 	public Page page() {
@@ -205,7 +209,8 @@ public final class ConsolePage implements AutoCloseable {
 	 * scrolls.
 	 */
 	int width() {
-		return ((Number) this.page.evaluate("() => document.documentElement.scrollWidth")).intValue();
+		return ((Number) Objects.requireNonNull(this.page.evaluate("() => document.documentElement.scrollWidth")))
+			.intValue();
 	}
 
 	@Override

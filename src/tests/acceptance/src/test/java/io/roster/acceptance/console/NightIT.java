@@ -3,6 +3,7 @@ package io.roster.acceptance.console;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Locator;
@@ -72,7 +73,7 @@ class NightIT {
 				.isVisible(new LocatorAssertions.IsVisibleOptions().setTimeout(LONG_WAIT));
 			assertThat(lines.first().getByRole(AriaRole.LINK)).hasText("Show service");
 			assertThat(lines.filter(containing(Night.FINISHED.get(0)))).hasCount(0);
-			assertThat(lines.last().boundingBox().y).isLessThan(SCREEN);
+			assertThat(Objects.requireNonNull(lines.last().boundingBox()).y).isLessThan(SCREEN);
 			assertThat(console.main().locator(".figure.bad")).containsText("1with no instance up");
 		}
 	}
@@ -120,7 +121,8 @@ class NightIT {
 			Locator bars = console.main().locator("dl.bars svg");
 			assertThat(console.text("instances, at most 2")).isVisible();
 			assertThat(bars).hasCount(3);
-			assertThat(bars.first().boundingBox().x).isEqualTo(bars.last().boundingBox().x);
+			assertThat(Objects.requireNonNull(bars.first().boundingBox()).x)
+				.isEqualTo(Objects.requireNonNull(bars.last().boundingBox()).x);
 			assertThat(bars.nth(1).locator(".gap")).not().hasCount(0);
 			assertThat(bars.last().locator(".gap")).hasCount(0);
 		}

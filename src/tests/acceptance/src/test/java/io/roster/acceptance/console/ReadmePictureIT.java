@@ -1,6 +1,7 @@
 package io.roster.acceptance.console;
 
 import java.nio.file.Path;
+import java.util.Objects;
 
 import com.microsoft.playwright.Page;
 import com.microsoft.playwright.options.BoundingBox;
@@ -25,7 +26,7 @@ class ReadmePictureIT {
 			assertThat(console.main().locator(".graph .service")).hasCount(7);
 			assertThat(console.main().locator(".gaps")).hasCount(0);
 			assertThat(console.main().locator("ul.attention > li")).containsText("3 of 3 callers");
-			BoundingBox card = console.main().locator(".calls").boundingBox();
+			BoundingBox card = Objects.requireNonNull(console.main().locator(".calls").boundingBox());
 			console.page()
 				.screenshot(new Page.ScreenshotOptions().setClip(0, 0, console.width(), card.y + card.height + 15)
 					.setPath(Repository.root().resolve("src/tests/acceptance/target/screenshots/console.png")));

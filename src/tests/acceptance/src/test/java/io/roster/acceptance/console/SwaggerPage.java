@@ -1,6 +1,7 @@
 package io.roster.acceptance.console;
 
 import java.util.List;
+import java.util.Objects;
 
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
@@ -39,7 +40,7 @@ final class SwaggerPage implements AutoCloseable {
 	List<String> operationIds() {
 		List<?> ids = (List<?>) this.page.locator(".opblock")
 			.evaluateAll("all => all.map(each => each.id.split('-').pop())");
-		return ids.stream().map(String::valueOf).toList();
+		return Objects.requireNonNull(ids).stream().map(String::valueOf).toList();
 	}
 
 	JsonNode execute(String operationId, int status) {
