@@ -121,7 +121,7 @@ public final class ConfigRepository {
 			throw missingFile("there is no .yml, .yaml or .properties file in %s. Subfolders are not read"
 				.formatted(Names.abbreviated(folders.stream().map(Path::toString).toList())));
 		}
-		ignored.forEach((path) -> requireMatch(path, children));
+		ignored.forEach((path) -> requireMatch(path, folders, children));
 		return new ArrayList<>(files.values());
 	}
 
@@ -130,14 +130,23 @@ public final class ConfigRepository {
 	}
 
 	/** After a typo, the file that was meant would be applied. */
-	private void requireMatch(Path excluded, List<Path> children) {
+	private void requireMatch(Path excluded, List<Path> folders, List<Path> children) {
 		Stream<Path> files = Stream.concat(children.stream(), this.filesInSubfolders.stream());
-		if (files.noneMatch((file) -> matches(excluded, file))) {
+		if (files.noneMatch((file) -> matches(excluded, file)) && !existsInSubfolder(excluded, folders, children)) {
 			String hint = excluded.toString().contains("*")
 					? ". It takes no wildcards. To leave out profiles, select the others with --profiles" : "";
 			throw new Failure(Failure.REFUSED,
 					"--exclude has '%s', but no file has this name%s".formatted(excluded, hint));
 		}
+	}
+
+	/** Such a path is never read, so excluding it is needless, but no typo. */
+	private static boolean existsInSubfolder(Path excluded, List<Path> folders, List<Path> children) {
+		List<Path> known = children.stream().map(ConfigRepository::absolute).toList();
+		return Stream.concat(Stream.of(excluded), folders.stream().map((folder) -> folder.resolve(excluded)))
+			.map(ConfigRepository::absolute)
+			.filter((path) -> !known.contains(path) && known.stream().anyMatch(path::startsWith))
+			.anyMatch(Files::exists);
 	}
 
 	/**

@@ -37,6 +37,17 @@ class ConfigRepositoryTests {
 	}
 
 	@Test
+	void anExcludedPathMayLieDeepInASubfolder() throws IOException {
+		create("orders.yml", ".github/workflows/ci.yml", "docs/notes.txt", "deploy/base/pod.yml");
+		assertThat(contexts(excluding(".github/workflows/ci.yml", "docs/notes.txt", "deploy/base",
+				this.folder.resolve("deploy/base/pod.yml").toString())))
+			.containsExactly("orders,");
+		assertThatThrownBy(() -> excluding("deploy/base/pod.yaml")).hasMessageContaining("no file has this name");
+		// This path exists, but would not keep the file from being read.
+		assertThatThrownBy(() -> excluding("docs/../orders.yml")).hasMessageContaining("--exclude has");
+	}
+
+	@Test
 	void ambiguousNamesCanBeCorrected() throws IOException {
 		create("bikes-dev.yml", "orders.yml", "orders-api.yml", "orders-api-dev.yml");
 		assertThat(read().warnings()).singleElement().asString().endsWith("--application-names bikes");
