@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -20,6 +21,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.acceptance.console.DemoLocks;
 import io.roster.discovery.report.ReportOnConfig;
 import io.roster.discovery.report.ReportOnConfig.Refused;
 import io.roster.ensemble.DamagedData;
@@ -175,6 +177,16 @@ class AlertsIT {
 		Scrape during = awaitMetric("roster_locks_deadlocks", (deadlocks) -> deadlocks > 0);
 		waiting.forEach(Http::delete);
 		Situation.once(this.healthy, during).assertFires("RosterDeadlock", ofMinutes(1));
+	}
+
+	@Test
+	void aRunOfATaskHasFailed() throws Exception {
+		DemoLocks client = new DemoLocks(this.locks.uri(""));
+		client.report("Shop.mail", "FAILED", Instant.now().minusSeconds(1), 40);
+		Scrape during = awaitMetric("roster_tasks_failed", (tasks) -> tasks == 1);
+		client.report("Shop.mail", "SUCCEEDED", Instant.now(), 40);
+		awaitMetric("roster_tasks_failed", (tasks) -> tasks == 0);
+		Situation.once(this.healthy, during).assertFires("RosterTaskFailed", ofMinutes(1));
 	}
 
 	@Test
