@@ -93,7 +93,8 @@ class LanesTests extends AbstractRegistryTests {
 	@CsvSource({ "a, 101", "a, -1", "a, 0.001", "a, null", "a_b, 5", "a-, 5" })
 	void aWrongShareChangesNothing(String name, String percent) throws Exception {
 		Problems.assertProblem(share(name, percent), 400, "invalid-request");
-		assertThat(this.api.get("/api/v1/lanes").body()).doesNotContain("\"name\":\"a");
+		assertThat(this.api.json("/api/v1/lanes").get("lanes")).map((each) -> each.get("name").asString())
+			.noneMatch((each) -> each.startsWith("a"));
 	}
 
 	@Test
