@@ -186,7 +186,10 @@ public class ChangeLog {
 	 * the results.
 	 */
 	@Scheduled(fixedDelay = 60_000)
-	void deleteOldest() {
+	synchronized void deleteOldest() {
+		if (this.journal.isDeleting()) {
+			return;
+		}
 		Retention retention = new Retention(RETAINED);
 		this.journal.retain((record) -> retention.keeps(record.czxid(), HostChangeId.valueIn(record.name())));
 	}

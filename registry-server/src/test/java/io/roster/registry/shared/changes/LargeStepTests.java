@@ -58,7 +58,8 @@ class LargeStepTests extends AbstractServerTests {
 			String values = IntStream.range(0, 400)
 				.mapToObj(change::formatted)
 				.collect(Collectors.joining(",", "{\"changes\":[", "]}"));
-			assertThat(this.api.send("POST", "/api/v1/config/burst", values).statusCode()).isEqualTo(200);
+			var answer = this.api.send("POST", "/api/v1/config/burst", values);
+			assertThat(answer.statusCode()).as(answer.body()).isEqualTo(200);
 		}
 		await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> {
 			log.caughtUp().get();

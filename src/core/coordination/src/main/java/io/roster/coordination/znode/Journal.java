@@ -1,5 +1,6 @@
 package io.roster.coordination.znode;
 
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -19,6 +20,7 @@ import io.roster.coordination.Node;
 import io.roster.coordination.NodeChange;
 import io.roster.coordination.Subscription;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.coordination.thread.Timeouts;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 
@@ -35,6 +37,8 @@ public final class Journal implements AutoCloseable {
 	private static final int DELETES_PER_TRANSACTION = 200;
 
 	private final Mirror mirror;
+
+	private volatile CompletableFuture<Void> deletion = CompletableFuture.completedFuture(null);
 
 	private final Supplier<Znodes> znodes;
 
@@ -140,23 +144,37 @@ public final class Journal implements AutoCloseable {
 		delete(unwanted);
 	}
 
+	/**
+	 * Returns whether the mirror still has records whose deletion is on its way. A caller
+	 * that trims often should wait for that: a second deletion of the same records fails,
+	 * and is then repeated for each single record.
+	 * @return {@code true} until the last deletion has ended, and the mirror has caught
+	 * up
+	 */
+	public boolean isDeleting() {
+		return !this.deletion.isDone();
+	}
+
 	private void delete(List<Node> records) {
 		for (int from = 0; from < records.size(); from += DELETES_PER_TRANSACTION) {
-			deleteTogether(records.subList(from, Math.min(from + DELETES_PER_TRANSACTION, records.size())));
+			// ZooKeeper answers in order, so the last transaction ends last.
+			this.deletion = deleteTogether(
+					records.subList(from, Math.min(from + DELETES_PER_TRANSACTION, records.size())));
 		}
 	}
 
-	private void deleteTogether(List<Node> records) {
+	private CompletableFuture<Void> deleteTogether(List<Node> records) {
 		Znodes session = this.znodes.get();
 		List<Op> deletes = records.stream().map((record) -> Op.delete(record.path(), Znodes.ANY_VERSION)).toList();
-		var _ = session.commit(deletes).thenAccept((reply) -> {
+		return Timeouts.failAfter(Duration.ofMinutes(1), session.commit(deletes).thenCompose((reply) -> {
 			// One record that is gone or cannot be deleted must not keep the others.
 			if (deletes.size() > 1 && !reply.isDone() && reply.outcome() != RequestOutcome.LOST) {
 				for (Node record : records) {
-					CompletableFuture<Reply> unusedReply = session.delete(record.path());
+					var _ = session.delete(record.path());
 				}
 			}
-		});
+			return this.mirror.caughtUp();
+		}));
 	}
 
 	/**
