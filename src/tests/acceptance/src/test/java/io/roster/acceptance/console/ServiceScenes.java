@@ -76,9 +76,9 @@ interface ServiceScenes {
 			console.choose(row, "Take out of service");
 			console.dialog().getByLabel("Reason").fill("disk full");
 			patch(id, "{\"status\":\"OUT_OF_SERVICE\",\"reason\":\"somebody else was first\"}");
-			assertThat(console.dialog()).containsText("by anonymous (somebody else was first)");
 			console.press(console.dialog(), "Take out of service");
-			assertThat(console.dialog()).containsText("is out of service already");
+			assertThat(console.dialog()).containsText("Nothing was done");
+			assertThat(console.dialog()).containsText("by anonymous (somebody else was first)");
 			console.press(console.dialog(), "Cancel");
 			assertThat(row).containsText("somebody else was first");
 			console.choose(row, "Send requests again");
