@@ -50,7 +50,7 @@ public record LockServiceProperties(@DefaultValue("/locks") String root, @Defaul
 		@DefaultValue("2048") int maxOwnerChars, @DefaultValue("2048") int maxMetadataChars,
 		@DefaultValue("true") boolean handToHand, @DefaultValue("true") boolean writesTogether) {
 
-	/** So many ids of 200 characters fit into one response of ZooKeeper. */
+	/** The number of task ids of 200 characters that fit into one ZooKeeper response. */
 	private static final int MOST_TASKS = 4000;
 
 	/**
