@@ -195,8 +195,9 @@ class StreamTests {
 	@Test
 	@Tag("slow")
 	void aReaderThatDoesNotReadIsCutOffAndAStopEndsTheOthers() throws Exception {
-		try (Replica small = startReplica("roster.stream.buffer=8", "roster.locks.max-owner-chars=60000");
-				Socket slow = new Socket()) {
+		// Under the shared root, these locks would add 12 MB to other tests' snapshots.
+		try (Replica small = startReplica("roster.stream.buffer=8", "roster.locks.max-owner-chars=60000",
+				"roster.locks.root=/filled"); Socket slow = new Socket()) {
 			slow.setReceiveBufferSize(4096);
 			slow.setSoTimeout(30_000);
 			slow.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), small.url().getPort()));

@@ -63,7 +63,11 @@ public final class EventReader implements AutoCloseable {
 		return this;
 	}
 
+	/**
+	 * The data of the last event says how the stream has ended, for a failed assertion.
+	 */
 	private void readAll() {
+		String end;
 		try (BufferedReader lines = new BufferedReader(
 				new InputStreamReader(this.response.join().body(), StandardCharsets.UTF_8))) {
 			Map<String, String> fields = new HashMap<>();
@@ -79,11 +83,13 @@ public final class EventReader implements AutoCloseable {
 							(first, next) -> first + "\n" + next);
 				}
 			}
+			end = "status " + this.response.join().statusCode() + ", left over: " + fields;
 		}
 		catch (IOException | CompletionException | CancellationException ex) {
 			// Closed by the test, or by a server that was killed: the end in any case.
+			end = ex + ", caused by " + ex.getCause();
 		}
-		this.events.add(new Event(END, "", JSON.nullNode()));
+		this.events.add(new Event(END, "", JSON.stringNode(end)));
 	}
 
 	/** The next event that is no heartbeat. */
