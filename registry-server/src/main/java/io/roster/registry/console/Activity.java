@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param principal the principal that made the change, if known
  * @param reason the reason that the principal gave, if known
  * @param failure the reason why the instances were down, if they had failed
+ * @param mayBeStop whether the departures may have been normal stops
  * @param before the value before the first event
  * @param value the value after the last event
  * @param count the number of events
@@ -37,8 +38,9 @@ import org.jspecify.annotations.Nullable;
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Activity(String id, String kind, List<String> subject, String change, @Nullable String cause,
 		@Nullable String principal, @Nullable String reason, HistoryEvent.@Nullable Reason failure,
-		@Nullable String before, @Nullable String value, int count, Instant since, Instant at,
-		Map<String, Integer> places, int placeCount, Map<Long, Integer> minutes, @Nullable Boolean masked) {
+		@JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean mayBeStop, @Nullable String before,
+		@Nullable String value, int count, Instant since, Instant at, Map<String, Integer> places, int placeCount,
+		Map<Long, Integer> minutes, @Nullable Boolean masked) {
 
 	/** The kind of a line whose subject is an application and its property. */
 	static final String CONFIG = "config";
@@ -49,8 +51,8 @@ public record Activity(String id, String kind, List<String> subject, String chan
 		}
 		Shown shown = access.showTruncated(this.subject.get(0), this.subject.get(1), this.before, this.value);
 		return new Activity(this.id, this.kind, this.subject, this.change, this.cause, this.principal, this.reason,
-				this.failure, shown.before(), shown.value(), this.count, this.since, this.at, this.places,
-				this.placeCount, this.minutes, shown.masked());
+				this.failure, this.mayBeStop, shown.before(), shown.value(), this.count, this.since, this.at,
+				this.places, this.placeCount, this.minutes, shown.masked());
 	}
 
 }

@@ -22,12 +22,13 @@ import org.jspecify.annotations.Nullable;
  * @param principal the principal that made the change, if known
  * @param reason the reason that the principal gave, if known
  * @param failure the reason why the instance is down, if it has failed
+ * @param mayBeStop whether a departure may have been a normal stop
  * @param before the previous value
  * @param value the new value
  */
 public record ActivityEvent(String kind, List<String> subject, String change, @Nullable String cause,
 		@Nullable String place, Instant at, @Nullable String principal, @Nullable String reason,
-		HistoryEvent.@Nullable Reason failure, @Nullable String before, @Nullable String value) {
+		HistoryEvent.@Nullable Reason failure, boolean mayBeStop, @Nullable String before, @Nullable String value) {
 
 	/**
 	 * Creates an event without a principal, reason or values.
@@ -41,7 +42,7 @@ public record ActivityEvent(String kind, List<String> subject, String change, @N
 	 */
 	public static ActivityEvent of(String kind, String subject, String change, @Nullable String cause,
 			@Nullable String place, Instant at) {
-		return new ActivityEvent(kind, List.of(subject), change, cause, place, at, null, null, null, null, null);
+		return new ActivityEvent(kind, List.of(subject), change, cause, place, at, null, null, null, false, null, null);
 	}
 
 	/**
@@ -50,7 +51,8 @@ public record ActivityEvent(String kind, List<String> subject, String change, @N
 	 */
 	List<String> key() {
 		return List.of(this.kind, String.join("/", this.subject), this.change, String.valueOf(this.cause),
-				String.valueOf(this.principal), String.valueOf(this.reason), String.valueOf(this.failure));
+				String.valueOf(this.principal), String.valueOf(this.reason), String.valueOf(this.failure),
+				String.valueOf(this.mayBeStop));
 	}
 
 }

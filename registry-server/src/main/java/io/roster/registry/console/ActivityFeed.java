@@ -81,12 +81,12 @@ class ActivityFeed implements ConsoleFeed {
 		String principal = (change != null) ? change.by() : null;
 		String reason = (change != null) ? change.reason() : null;
 		return new ActivityEvent("services", List.of(event.service()), event.change().name(), cause, event.endpoint(),
-				event.at(), principal, reason, event.reason(), null, null);
+				event.at(), principal, reason, event.reason(), event.mayBeStop(), null, null);
 	}
 
 	private static ActivityEvent toActivityEvent(ElectionView election) {
 		return new ActivityEvent("ensemble", List.of("elections", Long.toString(election.epoch())), "ELECTED", null,
-				null, election.at(), null, null, null, Integer.toString(election.before().leader()),
+				null, election.at(), null, null, null, false, Integer.toString(election.before().leader()),
 				Integer.toString(election.winner()));
 	}
 

@@ -43,9 +43,9 @@ public final class ActivityFold {
 
 	/**
 	 * Groups events into lines. The events of a line follow each other within ten
-	 * minutes, and have the same grouping key: kind, subject, change, cause, principal,
-	 * reason and failure. An event without a place, such as an outage or a new value, has
-	 * a line of its own: it lasts until the next one, which a summary would hide.
+	 * minutes, and have the same {@link ActivityEvent#key() grouping key}. An event
+	 * without a place, such as an outage or a new value, has a line of its own: it lasts
+	 * until the next one, which a summary would hide.
 	 * @param events the events, in any order
 	 * @return the lines, newest first: the newest 500, or up to 5,000 if they belong to
 	 * the hour before the newest event
@@ -149,8 +149,9 @@ public final class ActivityFold {
 			}
 			return new Activity(String.join(" ", this.newest.key()) + " " + this.oldest.at(), this.newest.kind(),
 					this.newest.subject(), this.newest.change(), this.newest.cause(), this.newest.principal(),
-					this.newest.reason(), this.newest.failure(), this.oldest.before(), this.newest.value(), this.count,
-					this.oldest.at(), this.newest.at(), topPlaces, this.places.size(), this.minutes, null);
+					this.newest.reason(), this.newest.failure(), this.newest.mayBeStop(), this.oldest.before(),
+					this.newest.value(), this.count, this.oldest.at(), this.newest.at(), topPlaces, this.places.size(),
+					this.minutes, null);
 		}
 
 	}

@@ -56,7 +56,7 @@ final class ConfigActivity {
 		String type = (change.value() != null) ? "WRITTEN" : "DELETED";
 		ShortValues values = ShortValues.of(change.key(), change.before(), change.value());
 		return new ActivityEvent(Activity.CONFIG, List.of(change.application(), change.key()), type, null, null,
-				change.at(), change.by(), change.reason(), null, values.before(), values.value());
+				change.at(), change.by(), change.reason(), null, false, values.before(), values.value());
 	}
 
 }

@@ -35,6 +35,14 @@ class ActivityFoldTests {
 	}
 
 	@Test
+	void aDepartureThatMayBeAStopIsNotFoldedWithALoss() {
+		ActivityEvent plainClient = new ActivityEvent("services", List.of("rentals"), "LEFT", "EXPIRED", "b:1",
+				START.plusSeconds(1), null, null, null, true, null, null);
+		assertThat(ActivityFold.fold(List.of(left("a:1", 0), plainClient))).extracting(Activity::mayBeStop)
+			.containsExactly(true, false);
+	}
+
+	@Test
 	void afterAPauseBeginsAnotherLine() {
 		assertThat(ActivityFold.fold(List.of(left("a:1", 0), left("a:1", 10), left("a:1", 21))))
 			.extracting(Activity::count)
@@ -114,12 +122,13 @@ class ActivityFoldTests {
 
 	private static ActivityEvent failed(String place, String detail, int minute) {
 		return new ActivityEvent("services", List.of("rentals"), "UPDATED", "OUT_OF_SERVICE", place,
-				START.plus(Duration.ofMinutes(minute)), null, null, new Reason("CHECK_FAILED", detail), null, null);
+				START.plus(Duration.ofMinutes(minute)), null, null, new Reason("CHECK_FAILED", detail), false, null,
+				null);
 	}
 
 	private static ActivityEvent written(String principal, @Nullable String before, String value, int minute) {
 		return new ActivityEvent("config", List.of("bikesvc", "ride.price"), "WRITTEN", null, null,
-				START.plus(Duration.ofMinutes(minute)), principal, null, null, before, value);
+				START.plus(Duration.ofMinutes(minute)), principal, null, null, false, before, value);
 	}
 
 }

@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 
 import io.roster.http.stream.EventReader;
 import io.roster.registry.AbstractRegistryTests;
+import io.roster.registry.Nodes;
 import io.roster.registry.config.ConfigTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -77,6 +78,18 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 			this.nodes.write(ConfigTree.HISTORY_ROOT + "/late/price/v0000000000",
 					"{\"value\":\"2\",\"by\":\"ann\",\"version\":\"" + version + "\"}");
 			awaitTold(reader, "activity", (data) -> data.findValuesAsString("principal").contains("ann"));
+		}
+	}
+
+	@Test
+	@Tag("slow")
+	void theEndOfAPlainClientMayBeAStop() throws Exception {
+		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
+			try (Nodes plainClient = new Nodes(connectString())) {
+				plainClient.add("plain-client", "127.0.0.1:9001");
+				awaitLine(reader, "plain-client", "JOINED", 1);
+			}
+			assertThat(awaitLine(reader, "plain-client", "LEFT", 1).path("mayBeStop").asBoolean(false)).isTrue();
 		}
 	}
 

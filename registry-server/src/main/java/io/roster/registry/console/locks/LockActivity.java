@@ -105,7 +105,7 @@ final class LockActivity {
 		String type = waited ? REMOVED : change;
 		this.events.add(new ActivityEvent("locks", List.of(entry.path("lock").asString()), type, null,
 				entry.path("owner").asString(null), Instant.parse(entry.path("at").asString()),
-				entry.path("by").asString(null), entry.path("reason").asString(null), null, null, null));
+				entry.path("by").asString(null), entry.path("reason").asString(null), null, false, null, null));
 		if (this.events.size() > MAX_EVENTS) {
 			this.events.remove();
 		}
