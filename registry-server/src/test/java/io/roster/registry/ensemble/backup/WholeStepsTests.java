@@ -16,6 +16,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
@@ -28,9 +30,9 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
-import org.apache.zookeeper.server.ServerMetrics;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -123,12 +125,12 @@ class WholeStepsTests {
 	void backupAndRestoreReadInBatches() throws Exception {
 		createValues("/config/shop", 1_200);
 		createValues("/other", 500);
-		long before = reads();
+		long before = requests();
 		Path backup = backUp();
-		assertThat(reads() - before).isBetween(1_700L, 1_800L);
-		before = reads();
+		assertThat(requests() - before).isBetween(1_700L, 1_800L);
+		before = requests();
 		assertThat(restore(backup, false).changed().count()).isZero();
-		assertThat(reads() - before).isLessThan(200);
+		assertThat(requests() - before).isLessThan(200);
 	}
 
 	@Test
@@ -193,13 +195,13 @@ class WholeStepsTests {
 		}
 	}
 
-	/**
-	 * Returns the number of reading requests that the members of this JVM have served.
-	 */
-	private static long reads() {
-		Map<String, Object> metrics = new HashMap<>();
-		ServerMetrics.getMetrics().getMetricsProvider().dump(metrics::put);
-		return ((Number) requireNonNull(metrics.get("cnt_readlatency"))).longValue();
+	/** Asks this test's member, because all members in a JVM share their metrics. */
+	private long requests() throws Exception {
+		String[] address = this.ensemble.connectString().split(":", -1);
+		String answer = FourLetterWordMain.send4LetterWord(address[0], Integer.parseInt(address[1]), "srvr");
+		Matcher received = Pattern.compile("Received: (\\d+)").matcher(answer);
+		assertThat(received.find()).as(answer).isTrue();
+		return Long.parseLong(received.group(1));
 	}
 
 	private static StoredZnode znode(Map<String, StoredZnode> content, String path) {
