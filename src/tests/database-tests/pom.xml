@@ -34,6 +34,14 @@
       <artifactId>roster-fencing-guard</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Free ports. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-ensemble</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>roster-test</artifactId>

@@ -2,8 +2,6 @@ package io.roster.lockservice;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -17,6 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
+import io.roster.ensemble.FreePort;
 import io.roster.http.stream.WaitingConnections;
 import io.roster.locks.replica.ZooKeeperLocks;
 import org.junit.jupiter.api.AfterAll;
@@ -63,9 +62,7 @@ class GoneClientTests {
 		plain = shared.replica();
 		Path store = keys.resolve("keys.p12");
 		makeKey(store);
-		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			plainPortOfTls = free.getLocalPort();
-		}
+		plainPortOfTls = FreePort.next();
 		tls = Replica.start(shared.connectString(), "server.ssl.key-store=" + store,
 				"server.ssl.key-store-password=for-this-test", "server.ssl.key-store-type=PKCS12",
 				"roster.access.plain-port=" + plainPortOfTls);

@@ -4,9 +4,9 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.roster.ensemble.FreePort;
 import io.roster.http.access.EndpointCalls;
 import io.roster.http.access.EndpointDeeds;
 import io.roster.http.access.TokenIssuer;
@@ -15,7 +15,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -39,8 +38,8 @@ class AccessTests {
 				ConfigurableApplicationContext context = RosterServer.application()
 					.run(Stream
 						.concat(Stream.of("server.port=0", "server.address=127.0.0.1", "roster.console.lock-service=",
-								"roster.embedded.client-port=" + freePort(), "roster.embedded.data-dir=" + this.folder),
-								Stream.of(issuer.properties()))
+								"roster.embedded.client-port=" + FreePort.next(),
+								"roster.embedded.data-dir=" + this.folder), Stream.of(issuer.properties()))
 						.map((property) -> "--" + property)
 						.toArray(String[]::new))) {
 			new EndpointCalls(context, issuer).verify(deeds);
@@ -51,14 +50,6 @@ class AccessTests {
 				.as("an unknown document")
 				.isEqualTo(404);
 		}
-	}
-
-	/** Below those of ensembles and of outgoing connections. */
-	private static int freePort() {
-		return IntStream.generate(TestSocketUtils::findAvailableTcpPort)
-			.filter((port) -> port < 10_000)
-			.findFirst()
-			.orElseThrow();
 	}
 
 }

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
+import io.roster.ensemble.FreePort;
 import io.roster.ensemble.MemberStartException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.test.util.TestSocketUtils;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatException;
@@ -35,11 +35,7 @@ class NewMachineTests {
 	private final HttpClient http = HttpClient.newHttpClient();
 
 	/** Below the ports of ensembles and of outgoing connections. */
-	private final int[] ports = IntStream.generate(TestSocketUtils::findAvailableTcpPort)
-		.filter((port) -> port < 10_000)
-		.distinct()
-		.limit(9)
-		.toArray();
+	private final int[] ports = IntStream.generate(FreePort::next).limit(9).toArray();
 
 	@TempDir
 	private Path folder;

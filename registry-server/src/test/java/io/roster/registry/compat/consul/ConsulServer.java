@@ -5,8 +5,8 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 
+import io.roster.ensemble.FreePort;
 import io.roster.registry.ApiClient;
-import io.roster.registry.FreePort;
 import io.roster.registry.compat.Programs;
 import tools.jackson.databind.JsonNode;
 

@@ -7,9 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.FreePort;
 import io.roster.registry.AbstractRegistryTests;
 import io.roster.registry.ApiClient;
-import io.roster.registry.FreePort;
 import io.roster.registry.compat.Programs;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

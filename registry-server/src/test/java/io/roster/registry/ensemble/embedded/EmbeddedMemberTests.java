@@ -1,6 +1,5 @@
 package io.roster.registry.ensemble.embedded;
 
-import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Path;
@@ -9,8 +8,8 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
+import io.roster.ensemble.FreePort;
 import io.roster.registry.ApiClient;
-import io.roster.registry.FreePort;
 import io.roster.registry.Nodes;
 import io.roster.registry.RegistryServerApplication;
 import org.junit.jupiter.api.Tag;

@@ -5,8 +5,8 @@ import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.FreePort;
 import io.roster.ensemble.MemberConfig;
-import io.roster.registry.FreePort;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;

@@ -10,10 +10,10 @@ import java.util.Deque;
 import java.util.List;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.FreePort;
 import io.roster.ensemble.MemberConfig;
 import io.roster.ensemble.MemberProcess;
 import io.roster.registry.ApiClient;
-import io.roster.registry.FreePort;
 import io.roster.registry.RegistryServerApplication;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

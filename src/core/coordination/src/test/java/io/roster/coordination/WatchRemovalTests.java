@@ -3,8 +3,6 @@ package io.roster.coordination;
 import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.Method;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -16,6 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.roster.coordination.znode.Znodes;
+import io.roster.ensemble.FreePort;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
@@ -141,9 +140,7 @@ class WatchRemovalTests {
 	}
 
 	private Process startServer(boolean old) throws IOException {
-		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			this.port = free.getLocalPort();
-		}
+		this.port = FreePort.next();
 		List<String> classPath = new ArrayList<>(
 				List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
 		if (old) {

@@ -1,8 +1,6 @@
 package io.roster.databasetests;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
@@ -15,6 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
+import io.roster.ensemble.FreePort;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.FileSystemUtils;
@@ -40,10 +39,7 @@ public final class Database implements AutoCloseable {
 	private final @Nullable Process server;
 
 	public Database(Product product) throws IOException {
-		int port;
-		try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-			port = free.getLocalPort();
-		}
+		int port = FreePort.next();
 		Files.setPosixFilePermissions(this.folder, PosixFilePermissions.fromString("rwxrwxrwx"));
 		this.url = product.url.formatted(port);
 		this.server = switch (product) {
@@ -59,10 +55,16 @@ public final class Database implements AutoCloseable {
 				yield mysql(program, port, "--mysqlx=OFF");
 			}
 		};
-		await().atMost(Duration.ofMinutes(2)).ignoreExceptions().until(() -> {
+		await().atMost(Duration.ofMinutes(2)).failFast(this::assertNotEnded).ignoreExceptions().until(() -> {
 			connect().close();
 			return true;
 		});
+	}
+
+	private void assertNotEnded() throws IOException {
+		if (this.server != null) {
+			assertThat(this.server.isAlive()).as(log()).isTrue();
+		}
 	}
 
 	private Process postgresql(int port) throws IOException {

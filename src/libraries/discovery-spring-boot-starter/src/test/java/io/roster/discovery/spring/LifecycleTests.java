@@ -8,13 +8,13 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
+import io.roster.ensemble.FreePort;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.catalina.Context;
 import org.apache.catalina.Lifecycle;
@@ -57,7 +57,6 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.event.ContextRefreshedEvent;
 import org.springframework.context.support.GenericApplicationContext;
-import org.springframework.test.util.TestSocketUtils;
 import org.springframework.web.SpringServletContainerInitializer;
 import org.springframework.web.client.RestClient;
 
@@ -145,19 +144,9 @@ class LifecycleTests {
 	/** The parent context registers first, because it starts before its child exists. */
 	@Test
 	void aChildContextWithTheWebServerAtTheInstancePortServesTheApplication() {
-		int port = freePort();
+		int port = FreePort.next();
 		assertChildServesTheApplication("family-at-port", port,
 				"spring.cloud.zookeeper.discovery.instance-port=" + port, "roster.discovery.health.enabled=false");
-	}
-
-	/**
-	 * An outgoing connection could take one of the higher ports before the server does.
-	 */
-	private static int freePort() {
-		return IntStream.generate(TestSocketUtils::findAvailableTcpPort)
-			.filter((port) -> port < 32_768)
-			.findFirst()
-			.orElseThrow();
 	}
 
 	private static void assertChildServesTheApplication(String service, int port, String... properties) {
@@ -188,7 +177,7 @@ class LifecycleTests {
 
 	@Test
 	void anApplicationLeavesWhenTheChildContextWithItsWebServerCloses() {
-		int port = freePort();
+		int port = FreePort.next();
 		try (ConfigurableApplicationContext parent = grpc("orphan")
 			.properties("spring.cloud.zookeeper.discovery.instance-port=" + port)
 			.run()) {
