@@ -151,7 +151,7 @@ class LockFindingSource implements FindingSource {
 	}
 
 	/** Counts the tasks with recorded runs, and those that have only a claim. */
-	private static int countTasks(JsonNode tasks, JsonNode locks) {
+	static int countTasks(JsonNode tasks, JsonNode locks) {
 		Set<String> recorded = tasks.valueStream().flatMap(LockFindingSource::claimNames).collect(Collectors.toSet());
 		List<String> claimed = locks.path("locks")
 			.valueStream()
@@ -159,7 +159,10 @@ class LockFindingSource implements FindingSource {
 			.map((lock) -> lock.at("/task/name").asString())
 			.toList();
 		int onlyClaimed = (int) claimed.stream().filter((name) -> !recorded.contains(name)).count();
-		return Math.max(tasks.size() + onlyClaimed, locks.at("/all/tasks").asInt(claimed.size()));
+		int listed = tasks.size() + onlyClaimed;
+		int allClaims = locks.at("/all/tasks").asInt(0);
+		// A task can have two claims, so they count only if a long list omits some.
+		return (allClaims > claimed.size()) ? Math.max(listed, allClaims) : listed;
 	}
 
 	/** Returns the names of a task's claims, if it is shared or its application's own. */

@@ -6,6 +6,7 @@ import java.util.Set;
 import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.PartReport;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
@@ -26,6 +27,17 @@ class LockFindingSourceTests {
 		assertThat(report.findings()).map(Finding::text)
 			.containsExactly("The lock service does not work: roster.console.lock-service is empty. "
 					+ "Set it to the URL of the lock service.");
+	}
+
+	@Test
+	void aTaskWithASharedAndAnOwnClaimCountsOnce() {
+		JsonMapper json = JsonMapper.shared();
+		JsonNode tasks = json.readTree("""
+				[{"name":"Shop.mail","application":"shop"}]""");
+		String locks = """
+				{"locks":[{"task":{"name":"Shop.mail"}},{"task":{"name":"shop:Shop.mail"}}],"all":{"tasks":%d}}""";
+		assertThat(LockFindingSource.countTasks(tasks, json.readTree(locks.formatted(2)))).isEqualTo(1);
+		assertThat(LockFindingSource.countTasks(tasks, json.readTree(locks.formatted(900)))).isEqualTo(900);
 	}
 
 	@Test

@@ -149,7 +149,9 @@ public final class StatusCommand extends Subcommand implements Callable<Integer>
 					claims.tasks().stream().filter((claim) -> !names.contains(claim.name())).map(TaskReport.Task::line))
 			.toList();
 		List<String> lines = new ArrayList<>(all.stream().limit(MAX_LISTED_TASKS).toList());
-		int omitted = Math.max(all.size(), claims.count()) - lines.size();
+		boolean hasAllClaims = claims.tasks().size() >= claims.count();
+		int total = hasAllClaims ? all.size() : Math.max(all.size(), claims.count());
+		int omitted = total - lines.size();
 		if (omitted > 0) {
 			lines.add("%d not shown. See: roster %s".formatted(omitted, recorded.isEmpty() ? "locks" : "tasks"));
 		}

@@ -96,6 +96,20 @@ class StatusCommandTests {
 	}
 
 	@Test
+	void aTaskWithASharedAndAnOwnClaimIsOneTask() {
+		String time = Terminal.formatTime("2020-01-15T04:00:00Z");
+		this.server.answer("GET /findings", "{'findings':[],'summary':{'Tasks':'1 scheduled task'}}");
+		this.server.answer("GET /lock-service/locks", """
+				{'locks':[{'name':'task:A.ok:0123abcd','task':{'name':'A.ok','due':'2020-01-15T04:00:00Z'}},
+				{'name':'task:shop:A.ok:4567abcd','task':{'name':'shop:A.ok','due':'2020-01-15T04:00:00Z'}}]}""");
+		this.server.answer("GET /lock-service/tasks", """
+				{'tasks':[{'name':'A.ok','application':'shop',
+				'lastRun':{'id':'1','result':'SUCCEEDED','start':'2020-01-15T04:00:00Z'}}]}""");
+		assertThat(this.server.run("status").lines()).map(String::strip)
+			.containsSequence("A.ok of shop: succeeded " + time, "All is well.");
+	}
+
+	@Test
 	void observersAreCountedIfNoVoterIsKnown() {
 		this.server.answer("GET /ensemble",
 				"{'quorum':true,'members':[{'address':'zk4','role':'observer','voter':false,'answers':true,'state':'serving'}],'findings':[]}");
