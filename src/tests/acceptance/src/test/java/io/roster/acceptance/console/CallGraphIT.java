@@ -61,6 +61,9 @@ class CallGraphIT {
 
 	private void theLastInstanceNamesItsCallers(CallScene scene, ConsolePage console) throws Exception {
 		scene.register("legacy", 8060);
+		// A dialog keeps what the page knew when it was opened.
+		console.show("overview");
+		assertThat(console.main().locator(".gaps")).containsText("The calls of 1 instance are unknown");
 		console.show("services/accounts");
 		console.choose(console.main().locator("tr[data-instance]"), "Drain");
 		assertThat(console.dialog())

@@ -48,7 +48,7 @@ public final class Night implements AutoCloseable {
 
 	private static final int FLAPPING_PORT = 9793;
 
-	private static final int PAUSE_SECONDS = 5;
+	private static final int PAUSE_SECONDS = 3;
 
 	private final RunningDemo demo;
 
@@ -86,8 +86,8 @@ public final class Night implements AutoCloseable {
 	void begin() {
 		queueForLocks();
 		register(FLAPPING, FLAPPING_PORT - 1, "1h");
-		ScheduledFuture<?> unused = this.comings.scheduleWithFixedDelay(() -> register(FLAPPING, FLAPPING_PORT, "1s"),
-				0, PAUSE_SECONDS, TimeUnit.SECONDS);
+		ScheduledFuture<?> unused = this.comings.scheduleWithFixedDelay(this::comeAndGo, 0, PAUSE_SECONDS,
+				TimeUnit.SECONDS);
 		register(LOST, 9801, "1s");
 		register(LOST, 9802, "1s");
 		FINISHED.forEach((service) -> Http.delete(registry("/api/v1/services/" + service + "/instances/"
@@ -102,6 +102,17 @@ public final class Night implements AutoCloseable {
 			.atMost(Duration.ofSeconds(60))
 			.until(() -> !List.of(0, leader).contains(this.demo.leader()));
 		this.demo.member("start", leader);
+	}
+
+	/** An election delays the expiry, and the next instance must not overlap this one. */
+	private void comeAndGo() {
+		register(FLAPPING, FLAPPING_PORT, "1s");
+		Awaitility.await("the expiry")
+			.pollDelay(Duration.ofSeconds(2))
+			.atMost(Duration.ofMinutes(2))
+			.ignoreExceptions()
+			.until(() -> Http.get(registry("/api/v1/services/" + FLAPPING)).json().findValuesAsString("port"),
+					List.of(Integer.toString(FLAPPING_PORT - 1))::equals);
 	}
 
 	/** By two operators, at a registry server that asks who they are. */
