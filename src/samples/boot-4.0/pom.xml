@@ -32,7 +32,7 @@
       <dependency>
         <groupId>net.javacrumbs.shedlock</groupId>
         <artifactId>shedlock-bom</artifactId>
-        <version>7.12.0</version>
+        <version>7.9.0</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -6,7 +6,8 @@
   <parent>
     <groupId>org.springframework.boot</groupId>
     <artifactId>spring-boot-starter-parent</artifactId>
-    <version>4.2.1</version>
+    <!-- The protobuf-maven-plugin of 4.2.1 has a parent POM that cannot be resolved. -->
+    <version>4.2.0</version>
     <relativePath/>
   </parent>
 
