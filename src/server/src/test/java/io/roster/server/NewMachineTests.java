@@ -34,7 +34,6 @@ class NewMachineTests {
 
 	private final HttpClient http = HttpClient.newHttpClient();
 
-	/** Below the ports of ensembles and of outgoing connections. */
 	private final int[] ports = IntStream.generate(FreePort::next).limit(9).toArray();
 
 	@TempDir

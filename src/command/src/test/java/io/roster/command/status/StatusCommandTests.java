@@ -110,6 +110,16 @@ class StatusCommandTests {
 	}
 
 	@Test
+	void claimsThatALongListOmitsAreCounted() {
+		this.server.answer("GET /findings", "{'findings':[],'summary':{'Tasks':'900 scheduled tasks'}}");
+		this.server.answer("GET /lock-service/locks", """
+				{'locks':[{'name':'task:A.ok:0123abcd','task':{'name':'A.ok','due':'2020-01-15T04:00:00Z'}}],
+				'all':{'tasks':900}}""");
+		this.server.answer("GET /lock-service/tasks", "{'tasks':[]}");
+		assertThat(this.server.run("status").lines()).map(String::strip).contains("899 not shown. See: roster locks");
+	}
+
+	@Test
 	void observersAreCountedIfNoVoterIsKnown() {
 		this.server.answer("GET /ensemble",
 				"{'quorum':true,'members':[{'address':'zk4','role':'observer','voter':false,'answers':true,'state':'serving'}],'findings':[]}");
