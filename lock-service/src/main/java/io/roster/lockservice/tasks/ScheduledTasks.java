@@ -131,6 +131,9 @@ public final class ScheduledTasks implements LimitSource, AutoCloseable {
 
 	private List<Task> describe(Set<String> ids, Map<String, List<TaskRun>> running) {
 		this.store.requireLoaded();
+		if (ids.isEmpty()) {
+			return List.of();
+		}
 		Instant now = this.clock.instant();
 		Map<String, List<LockSummary>> claims = this.locks.claimedTasks()
 			.stream()

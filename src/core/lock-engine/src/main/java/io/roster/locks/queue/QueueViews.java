@@ -8,9 +8,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
@@ -39,11 +39,9 @@ public final class QueueViews {
 	/**
 	 * Locks with waiters come first, then other held locks, then tasks, then free locks.
 	 */
-	private static final Comparator<LockSummary> LONGEST_WAIT = Comparator
-		.comparingLong((LockSummary lock) -> (lock.waitingMs() != null) ? -lock.waitingMs() : 1)
-		.thenComparing((lock) -> lock.task() != null || lock.holders() == 0)
-		.thenComparingInt((lock) -> -lock.holders())
-		.thenComparing(LockSummary::name);
+	private static final Comparator<Rank> LONGEST_WAIT = Comparator.comparingLong((Rank lock) -> -lock.waitingMs())
+		.thenComparing((lock) -> lock.isTask() || lock.holders() == 0)
+		.thenComparingInt((lock) -> -lock.holders());
 
 	private static final Pattern SPACES = Pattern.compile("\\s+", Pattern.UNICODE_CHARACTER_CLASS);
 
@@ -90,17 +88,33 @@ public final class QueueViews {
 	 */
 	public LockList locks(@Nullable String owner, boolean searchLockNames, int limit) {
 		List<String> words = toSearchWords(owner, searchLockNames);
-		List<LockSummary> found = new ArrayList<>();
-		for (LockQueue queue : this.queues.locks().values()) {
-			if (words.stream()
-				.allMatch((word) -> (searchLockNames && isInName(queue, word)) || isInLine(queue, word))) {
-				found.add(summarize(queue, words.isEmpty() ? null : findClosestMatch(queue, words)));
-			}
+		Collection<LockQueue> found = this.queues.locks().values();
+		for (String word : words) {
+			found = found.stream()
+				.filter((queue) -> (searchLockNames && isInName(queue, word)) || isInLine(queue, word))
+				.toList();
 		}
+		Function<LockQueue, LockSummary> summary = (queue) -> summarize(queue,
+				words.isEmpty() ? null : findClosestMatch(queue, words));
 		if (found.size() <= limit) {
-			return new LockList(revision(), found);
+			return new LockList(revision(), found.stream().map(summary).toList());
 		}
-		return new LockList(revision(), found.stream().sorted(LONGEST_WAIT).limit(limit).toList(), countInUse(found));
+		List<Rank> ranks = found.stream().map(this::rank).toList();
+		// The sort is stable, so locks of the same rank stay in the order of their names.
+		return new LockList(revision(),
+				ranks.stream().sorted(LONGEST_WAIT).limit(limit).map(Rank::queue).map(summary).toList(),
+				countInUse(ranks));
+	}
+
+	private Rank rank(LockQueue queue) {
+		long waitingMs = (queue.waiters() > 0) ? ageMillis(decisiveWaiter(queue), false) : -1;
+		return new Rank(queue, waitingMs, queue.task() != null, queue.holders(), queue.waiters());
+	}
+
+	/** Returns the first waiter that is no standby, or else the first standby. */
+	private static QueueNode decisiveWaiter(LockQueue queue) {
+		Collection<QueueNode> waiters = queue.waiterNodes();
+		return waiters.stream().filter((node) -> !node.isStandby()).findFirst().orElseGet(waiters.iterator()::next);
 	}
 
 	/**
@@ -132,11 +146,11 @@ public final class QueueViews {
 		return runs;
 	}
 
-	private static LockCounts countInUse(List<LockSummary> found) {
-		List<LockSummary> used = found.stream().filter((lock) -> lock.holders() + lock.waiters() > 0).toList();
-		List<LockSummary> locks = used.stream().filter((lock) -> lock.task() == null).toList();
-		return new LockCounts(locks.size(), locks.stream().mapToInt(LockSummary::holders).sum(),
-				locks.stream().mapToInt(LockSummary::waiters).sum(), used.size() - locks.size());
+	private static LockCounts countInUse(List<Rank> found) {
+		List<Rank> used = found.stream().filter((lock) -> lock.holders() + lock.waiters() > 0).toList();
+		List<Rank> locks = used.stream().filter((lock) -> !lock.isTask()).toList();
+		return new LockCounts(locks.size(), locks.stream().mapToInt(Rank::holders).sum(),
+				locks.stream().mapToInt(Rank::waiters).sum(), used.size() - locks.size());
 	}
 
 	private static List<String> toSearchWords(@Nullable String text, boolean hasWords) {
@@ -189,20 +203,19 @@ public final class QueueViews {
 	}
 
 	private LockSummary summarize(LockQueue queue, LockSummary.@Nullable Match match) {
-		List<QueueNode> first = queue.firstHoldersAndWaiters(1);
 		String holderName = null;
 		Long heldMs = null;
 		if (queue.holders() > 0) {
-			QueueNode holder = first.get(0);
+			QueueNode holder = queue.holderNodes().iterator().next();
 			holderName = (holder.owner() != null) ? holder.owner() : holder.principal();
 			heldMs = ageMillis(holder, true);
 		}
 		Long waitingMs = null;
 		Boolean onlyStandbys = null;
 		if (queue.waiters() > 0) {
-			Optional<QueueNode> blocked = queue.waiterNodes().stream().filter((node) -> !node.isStandby()).findFirst();
-			waitingMs = ageMillis(blocked.orElse(first.get(first.size() - 1)), false);
-			onlyStandbys = blocked.isEmpty() ? true : null;
+			QueueNode waiter = decisiveWaiter(queue);
+			waitingMs = ageMillis(waiter, false);
+			onlyStandbys = waiter.isStandby() ? true : null;
 		}
 		ClaimedTask task = queue.task();
 		return new LockSummary(queue.lock(), queue.kind(), queue.holders(), queue.waiters(), holderName, heldMs,
@@ -257,7 +270,7 @@ public final class QueueViews {
 	public List<QueueNode> unreadLeaseNodes(boolean all) {
 		List<QueueNode> unread = new ArrayList<>();
 		for (LockQueue queue : this.queues.locks().values()) {
-			boolean includeAll = all || ClaimedTask.mayHaveClaims(queue.lock());
+			boolean includeAll = all || queue.line().size() <= 1 || ClaimedTask.mayHaveClaims(queue.lock());
 			Collection<QueueNode> candidates = includeAll ? queue.line().values() : queue.firstHoldersAndWaiters(1);
 			for (QueueNode node : candidates) {
 				if (node.type() == QueueNode.Type.UNREAD && node.lease() != null) {
@@ -421,6 +434,13 @@ public final class QueueViews {
 			candidates = this.queues.locks().values().stream();
 		}
 		return candidates.filter((queue) -> !queue.isConfigCurrent()).map(LockQueue::lock).toList();
+	}
+
+	/**
+	 * What decides whether a lock is in a limited list. {@code waitingMs} is negative
+	 * without a waiter.
+	 */
+	private record Rank(LockQueue queue, long waitingMs, boolean isTask, int holders, int waiters) {
 	}
 
 }
