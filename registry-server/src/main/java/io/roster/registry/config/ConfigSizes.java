@@ -1,6 +1,7 @@
 package io.roster.registry.config;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -11,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import io.roster.coordination.MirrorEvent;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Counts the properties of each application, and estimates the heap that they take in one
@@ -28,6 +30,8 @@ final class ConfigSizes {
 	private final Map<String, Long> changes = new ConcurrentHashMap<>();
 
 	private final Map<String, Counted> counted = new ConcurrentHashMap<>();
+
+	private volatile @Nullable All all;
 
 	/** Returns the heap of a znode whose data both processes have. */
 	static long bytesOf(String path, int dataBytes) {
@@ -65,9 +69,14 @@ final class ConfigSizes {
 	}
 
 	SortedMap<String, Size> of(ConfigSnapshot snapshot) {
-		SortedMap<String, Size> sizes = new TreeMap<>();
-		snapshot.contexts().forEach((context) -> sizes.put(context, sizeOf(snapshot, context)));
-		return sizes;
+		All known = this.all;
+		if (known == null || known.generation() != snapshot.generation() || (snapshot.isWhole() && !known.isWhole())) {
+			SortedMap<String, Size> sizes = new TreeMap<>();
+			snapshot.contexts().forEach((context) -> sizes.put(context, sizeOf(snapshot, context)));
+			known = new All(snapshot.generation(), snapshot.isWhole(), Collections.unmodifiableSortedMap(sizes));
+			this.all = known;
+		}
+		return known.sizes();
 	}
 
 	private Size sizeOf(ConfigSnapshot snapshot, String context) {
@@ -125,6 +134,9 @@ final class ConfigSizes {
 	}
 
 	private record Counted(long change, boolean isWhole, Size size) {
+	}
+
+	private record All(long generation, boolean isWhole, SortedMap<String, Size> sizes) {
 	}
 
 }

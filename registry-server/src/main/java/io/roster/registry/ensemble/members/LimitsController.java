@@ -47,6 +47,8 @@ class LimitsController {
 
 	private final LockServiceLimits lockService;
 
+	private volatile @Nullable SurveyedSettings lastSettings;
+
 	/**
 	 * Collects the limits of this process, asks the lock service for its limits, and
 	 * queries the members for their use of {@code maxClientCnxns}. Returns the limits
@@ -65,15 +67,24 @@ class LimitsController {
 		this.childLists.unreadRoots().forEach((root) -> unknown.add("the names in " + root + NOT_READ));
 		checkLockService(authorization, near, unknown);
 		EnsembleStatus status = this.monitor.status();
-		Iterator<MemberSettings> settings = EnsembleSettings.of(status, MemberSurvey.TIMEOUT, this.monitor.tls())
-			.members()
-			.iterator();
+		Iterator<MemberSettings> settings = settingsOf(status).members().iterator();
 		for (MemberStatus member : status.members()) {
 			checkConnections(member, settings.next().value("maxClientCnxns"), near, unknown);
 		}
 		near.sort(Comparator.comparingDouble(LimitUsage::fraction).reversed());
 		Set<String> texts = near.stream().map(LimitUsage::text).collect(Collectors.toCollection(LinkedHashSet::new));
 		return new LimitsView(texts, unknown, near);
+	}
+
+	/** Asks the members once for each survey, regardless of the number of callers. */
+	@SuppressWarnings("ReferenceEquality") // a restarted member can have an equal status
+	private EnsembleSettings settingsOf(EnsembleStatus status) {
+		SurveyedSettings known = this.lastSettings;
+		if (known == null || known.status() != status) {
+			known = new SurveyedSettings(status, EnsembleSettings.of(status, MemberSurvey.TIMEOUT, this.monitor.tls()));
+			this.lastSettings = known;
+		}
+		return known.settings();
 	}
 
 	private void checkLockService(@Nullable String authorization, List<LimitUsage> near, Set<String> unknown) {
@@ -115,6 +126,9 @@ class LimitsController {
 			near.add(new LimitUsage("zookeeper-connections", busiest.address() + " -> " + member.address(), null,
 					busiest.connections(), limit, "maxClientCnxns", text));
 		}
+	}
+
+	private record SurveyedSettings(EnsembleStatus status, EnsembleSettings settings) {
 	}
 
 	@Schema(name = "EnsembleLimits", description = "The limits that need attention.", example = """

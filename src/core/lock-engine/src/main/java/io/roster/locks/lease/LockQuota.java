@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 import io.roster.locks.AcquireResult;
 import io.roster.locks.lease.LeaseProtocol.Step;
@@ -62,6 +63,8 @@ public final class LockQuota {
 	 * The share of each principal in {@link #pendingLocks}.
 	 */
 	private final Map<String, LockNamesSize> pendingLocksByPrincipal = new HashMap<>();
+
+	private volatile @Nullable FullestLocks fullestLocks;
 
 	/**
 	 * Creates a quota with the given limits. Each principal is limited to three quarters
@@ -144,11 +147,25 @@ public final class LockQuota {
 			usage.add(new QuotaUsage(Resource.LOCKS, null, principal, share.count(), this.maxLocksPerPrincipal));
 			usage.add(new QuotaUsage(Resource.NAME_BYTES, null, principal, share.bytes(), MAX_BYTES_PER_PRINCIPAL));
 		});
-		fullestLock(queues, Resource.WAITERS, LockQueue::waiters, this.maxWaiters).ifPresent(usage::add);
-		fullestLock(queues, Resource.NODES, LockQuota::countNodes, MAX_NODES).ifPresent(usage::add);
-		fullestLock(queues, Resource.SEQUENCE_NUMBERS, (queue) -> queue.numbering().used(), Numbering.MAX_USED)
-			.ifPresent(usage::add);
+		usage.addAll(fullestLocks(queues));
 		return usage;
+	}
+
+	@SuppressWarnings("ReferenceEquality") // a changed map is a new one
+	private List<QuotaUsage> fullestLocks(Queues queues) {
+		FullestLocks known = this.fullestLocks;
+		if (known == null || known.queues().locks() != queues.locks()) {
+			known = new FullestLocks(queues,
+					Stream
+						.of(fullestLock(queues, Resource.WAITERS, LockQueue::waiters, this.maxWaiters),
+								fullestLock(queues, Resource.NODES, LockQuota::countNodes, MAX_NODES),
+								fullestLock(queues, Resource.SEQUENCE_NUMBERS, (queue) -> queue.numbering().used(),
+										Numbering.MAX_USED))
+						.flatMap(Optional::stream)
+						.toList());
+			this.fullestLocks = known;
+		}
+		return known.usage();
 	}
 
 	private static Optional<QuotaUsage> fullestLock(Queues queues, Resource resource, ToLongFunction<LockQueue> used,
@@ -219,6 +236,12 @@ public final class LockQuota {
 		else {
 			this.pendingLocksByPrincipal.remove(principal);
 		}
+	}
+
+	/**
+	 * The result of the last search for the fullest locks, which visits all locks.
+	 */
+	private record FullestLocks(Queues queues, List<QuotaUsage> usage) {
 	}
 
 	/**
