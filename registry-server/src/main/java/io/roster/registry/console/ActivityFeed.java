@@ -41,14 +41,12 @@ class ActivityFeed implements ConsoleFeed {
 	 */
 	ActivityFeed(InstanceHistory history, EnsembleMonitor monitor, ConfigTree tree, ChangeLog log) {
 		ActivityLines services = ActivityLines.of(() -> {
+			List<HistoryEvent> events = history.recent(MAX_INSTANCE_EVENTS);
 			// Not every viewer is allowed to see changes to znodes.
-			Map<String, ChangeView> byRevision = log.latest()
+			Map<String, ChangeView> byRevision = log.ofTransactions(events.stream().map(HistoryEvent::revision))
 				.filter((change) -> change.area() != Area.ZNODE)
 				.collect(Collectors.toMap(ChangeView::revision, Function.identity(), (first, duplicate) -> first));
-			return history.recent(MAX_INSTANCE_EVENTS)
-				.stream()
-				.map((event) -> toActivityEvent(event, byRevision.get(event.revision())))
-				.toList();
+			return events.stream().map((event) -> toActivityEvent(event, byRevision.get(event.revision()))).toList();
 		});
 		ActivityLines ensemble = ActivityLines.of(
 				() -> Stream

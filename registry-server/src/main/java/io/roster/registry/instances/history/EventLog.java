@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -26,6 +25,8 @@ final class EventLog {
 
 	private final Map<EventRecord.Key, EventRecord> byKey = new HashMap<>();
 
+	private final Map<String, TreeSet<EventRecord>> byAddress = new HashMap<>();
+
 	/**
 	 * The keys of the events that were read from ZooKeeper, and are therefore identical
 	 * on all replicas.
@@ -36,6 +37,8 @@ final class EventLog {
 	 * The highest zxid of any event that has been discarded.
 	 */
 	private long lastDiscardedZxid;
+
+	private long changeCount;
 
 	/**
 	 * Adds an event that was read from ZooKeeper, replacing the version that this replica
@@ -54,17 +57,38 @@ final class EventLog {
 	synchronized boolean add(EventRecord eventRecord) {
 		EventRecord before = this.byKey.put(eventRecord.key(), eventRecord);
 		if (before != null) {
-			this.ordered.remove(before);
+			unlist(before);
 		}
-		this.ordered.add(eventRecord);
+		list(eventRecord);
 		while (this.ordered.size() > this.capacity) {
 			evictOldest();
 		}
 		return before == null && contains(eventRecord.key());
 	}
 
+	private void list(EventRecord eventRecord) {
+		this.changeCount++;
+		this.ordered.add(eventRecord);
+		if (eventRecord.address() != null) {
+			this.byAddress.computeIfAbsent(eventRecord.address(), (_) -> new TreeSet<>(EventRecord.ORDER))
+				.add(eventRecord);
+		}
+	}
+
+	private void unlist(EventRecord eventRecord) {
+		this.changeCount++;
+		this.ordered.remove(eventRecord);
+		if (eventRecord.address() != null) {
+			this.byAddress.computeIfPresent(eventRecord.address(), (_, events) -> {
+				events.remove(eventRecord);
+				return events.isEmpty() ? null : events;
+			});
+		}
+	}
+
 	private void evictOldest() {
-		EventRecord first = Objects.requireNonNull(this.ordered.pollFirst());
+		EventRecord first = this.ordered.first();
+		unlist(first);
 		this.byKey.remove(first.key());
 		this.storedKeys.remove(first.key());
 		markDiscarded(first.zxid());
@@ -76,6 +100,13 @@ final class EventLog {
 	 */
 	synchronized void markDiscarded(long zxid) {
 		this.lastDiscardedZxid = Math.max(this.lastDiscardedZxid, zxid);
+	}
+
+	/**
+	 * Returns a number that rises whenever an event is added, replaced or removed.
+	 */
+	synchronized long changeCount() {
+		return this.changeCount;
 	}
 
 	synchronized boolean contains(EventRecord.Key key) {
@@ -97,7 +128,9 @@ final class EventLog {
 	 * report no gap.
 	 */
 	synchronized void clear() {
+		this.changeCount++;
 		this.ordered.clear();
+		this.byAddress.clear();
 		this.byKey.clear();
 		this.storedKeys.clear();
 		this.lastDiscardedZxid = 0;
@@ -152,9 +185,11 @@ final class EventLog {
 	 * first.
 	 */
 	synchronized List<HistoryEvent> findRecent(int limit, Predicate<String> isWantedAddress) {
-		return this.ordered.descendingSet()
+		return this.byAddress.entrySet()
 			.stream()
-			.filter((event) -> event.address() != null && isWantedAddress.test(event.address()))
+			.filter((entry) -> isWantedAddress.test(entry.getKey()))
+			.flatMap((entry) -> entry.getValue().descendingSet().stream().limit(limit))
+			.sorted(EventRecord.ORDER.reversed())
 			.limit(limit)
 			.map(EventRecord::toHistoryEvent)
 			.toList();

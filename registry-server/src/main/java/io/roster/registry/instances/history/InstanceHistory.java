@@ -191,6 +191,15 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	/**
+	 * Returns a number that rises with each change of the history. Unlike a listener, it
+	 * also shows that an event was replaced by its stored version, or was discarded.
+	 * @return the number of changes
+	 */
+	public long changeCount() {
+		return this.events.changeCount();
+	}
+
+	/**
 	 * Registers a listener that receives each new event once. Events arrive in the order
 	 * of their revisions, except for events that only another replica has observed.
 	 * @param listener the listener, which is called on the history thread and must not

@@ -2,7 +2,6 @@ package io.roster.registry.instances.hosts;
 
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
@@ -91,9 +90,8 @@ class HostController {
 	}
 
 	private List<EventAuthor> authorsOf(List<HistoryEvent> events) {
-		Set<String> revisions = events.stream().map(HistoryEvent::revision).collect(Collectors.toSet());
-		return this.changes.latest()
-			.filter((change) -> change.area() == Area.INSTANCE && revisions.contains(change.revision()))
+		return this.changes.ofTransactions(events.stream().map(HistoryEvent::revision))
+			.filter((change) -> change.area() == Area.INSTANCE)
 			.map((change) -> new EventAuthor(change.revision(), change.by(), change.reason()))
 			.toList();
 	}

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
+import io.roster.registry.instances.catalog.DirectoryCache;
 import io.roster.registry.instances.catalog.ServiceCache;
 import io.roster.registry.instances.edits.OperatorEdits;
 import io.roster.registry.instances.history.HistoryEvent;
@@ -42,7 +43,7 @@ class Hosts {
 
 	private final InstanceHistory history;
 
-	private final ServiceCache<ServiceHosts> serviceHosts;
+	private final DirectoryCache<List<ServiceHosts>> serviceHosts;
 
 	Hosts(Directory directory, ClientStates clientStates, AbsentInstances absentInstances, OperatorEdits edits,
 			InstanceHistory history) {
@@ -51,14 +52,19 @@ class Hosts {
 		this.absentInstances = absentInstances;
 		this.edits = edits;
 		this.history = history;
-		this.serviceHosts = new ServiceCache<>(directory, (instances) -> new ServiceHosts(instances, clientStates));
+		ServiceCache<ServiceHosts> byService = new ServiceCache<>(directory,
+				(instances) -> new ServiceHosts(instances, clientStates));
+		this.serviceHosts = new DirectoryCache<>(directory,
+				() -> loadedServices().stream()
+					.map((service) -> byService.get(directory.instances(service.name())))
+					.toList());
 	}
 
 	/** Searches all services for the instances of a host. */
 	HostSurvey survey(Host host) {
 		List<Instance> instances = new ArrayList<>();
-		for (ServiceCatalog.Entry service : loadedServices()) {
-			instances.addAll(hostsOf(service.name()).on(host));
+		for (ServiceHosts service : this.serviceHosts.get()) {
+			instances.addAll(service.on(host));
 		}
 		instances.sort(Comparator.comparing(Instance::name)
 			.thenComparing(Instance::port, Comparator.nullsFirst(Comparator.naturalOrder())));
@@ -68,10 +74,6 @@ class Hosts {
 			.sorted(Comparator.comparing(AbsentInstance::name).thenComparingInt(AbsentInstance::port))
 			.toList();
 		return new HostSurvey(host, instances, absent);
-	}
-
-	private ServiceHosts hostsOf(String service) {
-		return this.serviceHosts.get(this.directory.instances(service));
 	}
 
 	/**

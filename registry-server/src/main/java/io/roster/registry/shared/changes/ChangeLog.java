@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
@@ -105,7 +106,21 @@ public class ChangeLog {
 	 * loaded yet
 	 */
 	public Stream<ChangeView> latest() {
-		List<Node> records = this.journal.latest();
+		return parse(this.journal.latest());
+	}
+
+	/**
+	 * Returns the changes that have caused events, like {@link #latest()}. Parses no
+	 * other records.
+	 * @param revisions the ids of the events' transactions
+	 * @return the changes, newest first
+	 */
+	public Stream<ChangeView> ofTransactions(Stream<String> revisions) {
+		Set<Long> zxids = revisions.map(Long::valueOf).collect(Collectors.toSet());
+		return parse(this.journal.latest((record) -> zxids.contains(record.czxid())));
+	}
+
+	private Stream<ChangeView> parse(List<Node> records) {
 		Map<Long, Reversal> marks = new HashMap<>();
 		records.forEach((node) -> addMark(node, marks));
 		return records.stream().flatMap((node) -> parse(node, marks.get(node.czxid())).stream());

@@ -79,7 +79,16 @@ public final class Journal implements AutoCloseable {
 	 * @return the records, or an empty list before the first read
 	 */
 	public List<Node> latest() {
-		return records().stream().sorted(LATEST_FIRST).toList();
+		return latest((_) -> true);
+	}
+
+	/**
+	 * Returns some of the records known to this process, newest first.
+	 * @param isWanted selects the records
+	 * @return the records, or an empty list before the first read
+	 */
+	public List<Node> latest(Predicate<Node> isWanted) {
+		return records().stream().filter(isWanted).sorted(LATEST_FIRST).toList();
 	}
 
 	private Collection<Node> records() {
