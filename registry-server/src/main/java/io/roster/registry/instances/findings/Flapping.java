@@ -28,18 +28,22 @@ final class Flapping {
 	/** The shortest time after which a registered instance counts as stable again. */
 	private static final Duration MIN_STABLE_TIME = Duration.ofMinutes(1);
 
-	private Flapping() {
-	}
+	/** The events of each instance that has enough of them to flap, oldest first. */
+	private final List<List<HistoryEvent>> candidates;
 
-	/** Returns the findings for a history that begins with its oldest event. */
-	static List<Finding> find(List<HistoryEvent> events, Instant now) {
+	/** Takes a history that begins with its oldest event. */
+	Flapping(List<HistoryEvent> events) {
 		Map<List<String>, List<HistoryEvent>> instances = new LinkedHashMap<>();
 		for (HistoryEvent event : events) {
 			instances.computeIfAbsent(List.of(event.service(), event.endpoint()), (key) -> new ArrayList<>())
 				.add(event);
 		}
+		this.candidates = instances.values().stream().filter((history) -> history.size() >= MIN_LOSSES).toList();
+	}
+
+	List<Finding> find(Instant now) {
 		List<Finding> findings = new ArrayList<>();
-		for (List<HistoryEvent> history : instances.values()) {
+		for (List<HistoryEvent> history : this.candidates) {
 			List<HistoryEvent> losses = latestLosses(history, now);
 			if (losses.size() >= MIN_LOSSES && !isStable(history.get(history.size() - 1), losses, now)) {
 				findings.add(toFinding(losses));

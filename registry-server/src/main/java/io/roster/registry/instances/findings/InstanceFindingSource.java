@@ -8,17 +8,16 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.roster.discovery.Instance;
-import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.lane.Lanes;
+import io.roster.registry.instances.catalog.DirectoryCache;
 import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
-import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.annotation.Order;
@@ -30,10 +29,13 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @Order(21)
-@RequiredArgsConstructor
 class InstanceFindingSource implements FindingSource {
 
-	private final Directory directory;
+	private final DirectoryCache<PartReport> current;
+
+	InstanceFindingSource(Directory directory) {
+		this.current = new DirectoryCache<>(directory, () -> inspect(directory));
+	}
 
 	@Override
 	public String question() {
@@ -42,14 +44,19 @@ class InstanceFindingSource implements FindingSource {
 
 	@Override
 	public void inspect(PartReport report, @Nullable String authorization) {
-		List<ServiceCatalog.Entry> services = this.directory.services().services();
+		report.include(this.current.get());
+	}
+
+	private static PartReport inspect(Directory directory) {
+		PartReport report = new PartReport();
+		List<ServiceCatalog.Entry> services = directory.services().services();
 		List<Instance> normal = new ArrayList<>();
 		long all = 0;
 		long up = 0;
 		for (ServiceCatalog.Entry service : services) {
-			List<Instance> instances = this.directory.instances(service.name()).instances();
+			List<Instance> instances = directory.instances(service.name()).instances();
 			all += instances.size();
-			up += instances.stream().filter(InstanceFindingSource::isUp).count();
+			up += instances.stream().filter(ServiceState::isUp).count();
 			if (Lanes.laneOf(service.name()) == null) {
 				normal.addAll(instances);
 				addSuspects(report, service.name(), instances);
@@ -58,10 +65,7 @@ class InstanceFindingSource implements FindingSource {
 		report.summarize("Services", "%s, %s, %d up".formatted(Sentences.count(services.size(), "service"),
 				Sentences.count(all, "instance"), up));
 		addPlannedWork(report, normal.stream().filter((instance) -> !instance.suspect()).toList());
-	}
-
-	private static boolean isUp(Instance instance) {
-		return instance.status() == InstanceStatus.UP && !instance.suspect();
+		return report;
 	}
 
 	/** A single suspect is the last instance, so its service is reported as down. */

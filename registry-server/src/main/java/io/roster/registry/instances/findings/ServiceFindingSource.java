@@ -2,7 +2,6 @@ package io.roster.registry.instances.findings;
 
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -11,7 +10,6 @@ import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
-import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
 import io.roster.registry.instances.model.StatusSetting;
@@ -53,29 +51,21 @@ class ServiceFindingSource implements FindingSource {
 			report.addUnread(Finding.of("unread", Level.WARNING, "", text));
 			return;
 		}
-		Instant now = Instant.now();
-		List<HistoryEvent> events = this.history.since(now.minus(Timeline.LENGTH))
-			.stream()
-			.filter((event) -> Lanes.laneOf(event.service()) == null)
-			.toList();
-		Map<String, List<HistoryEvent>> losses = events.stream()
-			.filter(Flapping::isLoss)
-			.collect(Collectors.groupingBy(HistoryEvent::service));
+		RecentEvents events = this.services.recentEvents();
 		for (ServiceFinding found : this.services.current().findings()) {
-			report.add(toFinding(found).with("hosts", hostsOf(found.service(), losses)));
+			report.add(toFinding(found).with("hosts", hostsOf(found.service(), events.lossesOf(found.service()))));
 		}
-		Flapping.find(events, now).forEach(report::add);
+		events.flapping().find(Instant.now()).forEach(report::add);
 	}
 
 	/** Returns the hosts on which an instance of a service is lost, or is not up. */
-	private Set<String> hostsOf(String service, Map<String, List<HistoryEvent>> losses) {
+	private Set<String> hostsOf(String service, List<HistoryEvent> losses) {
 		List<Instance> instances = this.directory.instances(service).instances();
 		Set<String> working = instances.stream()
 			.filter((instance) -> instance.routable() && !instance.suspect())
 			.map((instance) -> instance.address() + ":" + instance.port())
 			.collect(Collectors.toSet());
-		Stream<@Nullable String> lost = losses.getOrDefault(service, List.of())
-			.stream()
+		Stream<@Nullable String> lost = losses.stream()
 			.filter((loss) -> !working.contains(loss.endpoint()))
 			.map(HistoryEvent::address);
 		Stream<@Nullable String> down = instances.stream()

@@ -5,24 +5,24 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
+import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.lane.Lanes;
-import io.roster.registry.instances.history.HistoryEvent;
+import io.roster.registry.instances.catalog.DirectoryCache;
 import io.roster.registry.instances.history.InstanceHistory;
 import io.roster.registry.instances.status.InstanceFaults;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.media.Schema;
 import jakarta.annotation.PreDestroy;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The services that are down or partly down. The findings also change as time passes, so
@@ -34,9 +34,6 @@ class ServiceFindings {
 		.thenComparingDouble(ServiceFinding::failedShare)
 		.reversed()
 		.thenComparing(ServiceFinding::service);
-
-	/** The history also changes without an event, when it takes a stored version. */
-	private static final int MAX_REFRESHES_WITHOUT_READING = 10;
 
 	private final TaskThread thread = new TaskThread("roster-findings");
 
@@ -50,11 +47,9 @@ class ServiceFindings {
 
 	private final Clock clock;
 
-	private final AtomicBoolean hasNewEvents = new AtomicBoolean(true);
+	private final DirectoryCache<Listed> listed;
 
-	private Map<String, Timeline> timelines = Map.of();
-
-	private int refreshesWithoutReading;
+	private @Nullable RecentEvents recentEvents;
 
 	ServiceFindings(Directory directory, InstanceHistory history, InstanceFaults faults, MeterRegistry meters,
 			Clock clock) {
@@ -63,7 +58,7 @@ class ServiceFindings {
 		this.faults = faults;
 		this.meters = new FindingMeters(meters);
 		this.clock = clock;
-		history.subscribe((event) -> this.hasNewEvents.set(true));
+		this.listed = new DirectoryCache<>(directory, this::readListed);
 		this.thread.repeat(this::refresh, Duration.ofSeconds(1));
 	}
 
@@ -73,7 +68,7 @@ class ServiceFindings {
 	 */
 	View current() {
 		Problem.requireLoaded(isLoaded(), this.directory::refusal);
-		return find(serviceNames(), readTimelines());
+		return find();
 	}
 
 	private boolean isLoaded() {
@@ -84,52 +79,47 @@ class ServiceFindings {
 		if (!isLoaded()) {
 			return;
 		}
-		Set<String> services = serviceNames();
-		if (this.hasNewEvents.getAndSet(false) || ++this.refreshesWithoutReading >= MAX_REFRESHES_WITHOUT_READING) {
-			this.timelines = readTimelines();
-			this.refreshesWithoutReading = 0;
-		}
-		View view = find(services, this.timelines);
 		if (this.directory.stale()) {
 			// The alerts take the worst value of all replicas.
 			this.meters.update(Set.of(), List.of());
 		}
 		else {
-			this.meters.update(services, view.findings());
+			this.meters.update(this.listed.get().names(), find().findings());
 		}
 	}
 
-	private Set<String> serviceNames() {
-		Set<String> names = new HashSet<>();
-		this.directory.services().services().forEach((service) -> names.add(service.name()));
-		names.removeIf(ServiceFindings::isInLane);
-		return names;
+	private Listed readListed() {
+		// The requests of a lane fall back to the normal instances.
+		Set<String> names = this.directory.services()
+			.services()
+			.stream()
+			.map(ServiceCatalog.Entry::name)
+			.filter((name) -> Lanes.laneOf(name) == null)
+			.collect(Collectors.toSet());
+		List<String> notAllUp = names.stream()
+			.filter((name) -> !this.directory.instances(name).instances().stream().allMatch(ServiceState::isUp))
+			.toList();
+		return new Listed(names, notAllUp);
 	}
 
-	/** The requests of a lane fall back to the normal instances. */
-	private static boolean isInLane(String service) {
-		return Lanes.laneOf(service) != null;
-	}
-
-	private Map<String, Timeline> readTimelines() {
-		Map<String, Timeline> timelines = new HashMap<>();
-		for (HistoryEvent event : this.history.since(this.clock.instant().minus(Timeline.LENGTH))) {
-			if (!isInLane(event.service())) {
-				timelines.computeIfAbsent(event.service(), (service) -> new Timeline()).add(event);
-			}
-		}
-		return timelines;
-	}
-
-	private View find(Set<String> listedServices, Map<String, Timeline> timelines) {
+	synchronized RecentEvents recentEvents() {
 		Instant now = this.clock.instant();
-		Set<String> services = new HashSet<>(listedServices);
-		services.addAll(timelines.keySet());
-		Timeline empty = new Timeline();
+		if (this.recentEvents == null || !this.recentEvents.isCurrent(this.history, now)) {
+			this.recentEvents = new RecentEvents(this.history, now);
+		}
+		return this.recentEvents;
+	}
+
+	/** A service needs a loss, or an instance that is not up, to have a finding. */
+	private View find() {
+		RecentEvents events = recentEvents();
+		Set<String> services = new HashSet<>(this.listed.get().notAllUp());
+		services.addAll(events.servicesWithLosses());
+		Instant now = this.clock.instant();
 		List<ServiceFinding> findings = new ArrayList<>();
 		for (String service : services) {
 			List<Instance> instances = this.directory.instances(service).instances();
-			ServiceState state = new ServiceState(service, instances, timelines.getOrDefault(service, empty), now);
+			ServiceState state = new ServiceState(service, instances, events.timelineOf(service), now);
 			ServiceFinding finding = state.finding(this.faults::of);
 			if (finding != null) {
 				findings.add(finding);
@@ -142,6 +132,10 @@ class ServiceFindings {
 	@PreDestroy
 	void close() {
 		this.thread.close();
+	}
+
+	/** The services with instances, and those of them that have one that is not up. */
+	private record Listed(Set<String> names, List<String> notAllUp) {
 	}
 
 	/**

@@ -90,7 +90,7 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 		return !instance.suspect() && !instance.metadata().containsKey(ReserveFormat.CENTRE_KEY);
 	}
 
-	private static boolean isUp(Instance instance) {
+	static boolean isUp(Instance instance) {
 		return instance.status() == InstanceStatus.UP && !instance.suspect();
 	}
 

@@ -66,12 +66,16 @@ class ReserveFindingSource implements FindingSource {
 					centre.staleSince());
 			report.add(Finding.of("centre", Level.WARNING, centre.name(), text).with("since", centre.staleSince()));
 		}
+		List<String> inUse = servicesInUse(centre);
+		if (inUse.isEmpty()) {
+			return;
+		}
 		Set<String> departed = this.history.since(Instant.now().minus(Duration.ofHours(1)))
 			.stream()
 			.filter((event) -> event.change() == HistoryEvent.Change.LEFT)
 			.map(HistoryEvent::service)
 			.collect(Collectors.toSet());
-		for (String service : servicesInUse(centre)) {
+		for (String service : inUse) {
 			// A service that only ever runs in another data centre needs no attention.
 			if (departed.contains(service) || hasInstanceDown(service)) {
 				String text = "%s lives on its reserve in %s: no instance is up here.".formatted(service,

@@ -26,6 +26,13 @@ public final class PartReport {
 		add(finding);
 	}
 
+	/** Adds all that an earlier inspection has found. */
+	public void include(PartReport other) {
+		this.findings.addAll(other.findings);
+		this.summary.putAll(other.summary);
+		this.incomplete |= other.incomplete;
+	}
+
 	public List<Finding> findings() {
 		return List.copyOf(this.findings);
 	}

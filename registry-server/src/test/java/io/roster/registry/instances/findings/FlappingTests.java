@@ -25,7 +25,7 @@ class FlappingTests {
 			events.add(event(at, Change.LEFT, cause));
 			events.add(event(at, Change.JOINED, Cause.REGISTERED));
 		}
-		assertThat(Flapping.find(events, at.plusSeconds(stayedSeconds))).hasSize(findings)
+		assertThat(new Flapping(events).find(at.plusSeconds(stayedSeconds))).hasSize(findings)
 			.allSatisfy((finding) -> assertThat(finding.text()).isEqualTo(
 					"bikes [::1]:80 comes and goes: it left 3 times since 1970-01-01T00:00:30Z (session ended)."));
 	}

@@ -14,6 +14,7 @@ import io.roster.discovery.InstanceFormat;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.registry.ApiClient;
 import io.roster.registry.RegistryServerApplication;
+import io.roster.registry.instances.history.InstanceHistory;
 import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.FindingSource;
 import io.roster.registry.shared.findings.Findings;
@@ -83,6 +84,21 @@ class ServiceFindingsTests {
 		assertThat(view.findings()).singleElement().satisfies((finding) -> {
 			assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
 			assertThat(finding.text()).startsWith("Whether the tide is high is unknown: ").endsWith("no gauge");
+		});
+	}
+
+	@Test
+	void recentEventsAreReadAgainAfterAChangeAndWhenTheOldestExpires() throws Exception {
+		InstanceHistory history = app.getBean(InstanceHistory.class);
+		RecentEvents before = new RecentEvents(history, Instant.now());
+		register("recent", "1h");
+		await().until(() -> history.recent(100).stream().anyMatch((event) -> event.service().equals("recent")));
+		assertThat(before.isCurrent(history, Instant.now())).isFalse();
+		await().untilAsserted(() -> {
+			Instant now = Instant.now();
+			RecentEvents events = new RecentEvents(history, now);
+			assertThat(events.isCurrent(history, now.plus(Timeline.LENGTH))).isFalse();
+			assertThat(events.isCurrent(history, now.plusSeconds(60))).isTrue();
 		});
 	}
 
