@@ -72,6 +72,13 @@ final class StepAsideRule {
 
 	private boolean takesNewest;
 
+	private long lastRoundAt;
+
+	/** The weight of the reasons that have just ended with a connection. */
+	private int recoveredWeight;
+
+	private long recoveredAt;
+
 	/**
 	 * Records that a check could not connect to an address.
 	 * @param passes whether the stored state of the check is still passing
@@ -81,13 +88,19 @@ final class StepAsideRule {
 	}
 
 	/**
-	 * Records that this replica has connected to an address. If it had missed the address
-	 * beyond doubt, its network is repaired, and dead instances stop being reasons.
+	 * Records that this replica has connected to an address. If the addresses that it has
+	 * just reached again weigh enough to step aside, its network is repaired, and dead
+	 * instances stop being reasons.
 	 */
 	void connected(String address) {
 		Evidence evidence = this.sample.get(address);
-		if (evidence != null && evidence.weight >= CONTRADICTIONS_TO_STEP_ASIDE) {
-			this.sample.values().forEach((each) -> each.weight = each.contradictions());
+		if (evidence != null && evidence.isReason()) {
+			boolean isSameRepair = this.lastRoundAt - this.recoveredAt < PATIENCE.toNanos();
+			this.recoveredWeight = evidence.weight + (isSameRepair ? this.recoveredWeight : 0);
+			this.recoveredAt = this.lastRoundAt;
+			if (this.recoveredWeight >= CONTRADICTIONS_TO_STEP_ASIDE) {
+				this.sample.values().forEach((each) -> each.weight = each.contradictions());
+			}
 		}
 		forget(address);
 	}
@@ -111,6 +124,7 @@ final class StepAsideRule {
 	 * @return the addresses to try, with the results going to {@link #tried}
 	 */
 	Set<String> beginRound(List<CheckReport> others, long now) {
+		this.lastRoundAt = now;
 		if (others.isEmpty()) {
 			this.sample.values().removeIf((evidence) -> !evidence.isReason());
 		}

@@ -2,6 +2,7 @@ package io.roster.registry.instances.check;
 
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
@@ -79,6 +80,29 @@ class StepAsideRuleTests {
 		assertThat(simulation.everAside()).containsExactly(0);
 		CheckSimulation withoutRule = CheckSimulation.withoutTheRule(seed, INSTANCES, 3, network).runUntil(2 * MINUTE);
 		assertThat(withoutRule.down()).hasSizeGreaterThan(INSTANCES / 6);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aReplicaReturnsAfterAShortCutInWhichAMissedInstanceHasDied(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		AtomicBoolean isCut = new AtomicBoolean(true);
+		AtomicBoolean isDead = new AtomicBoolean();
+		Network network = (replica, instance, time, chance) -> {
+			boolean isMissed = replica == owner && time >= MINUTE && isCut.get();
+			return (isMissed || (instance == 5 && isDead.get())) ? Outcome.SILENT : Outcome.PASSES;
+		};
+		CheckSimulation simulation = new CheckSimulation(seed, 12, 2, network);
+		int time = MINUTE;
+		while (simulation.runUntil(time).aside().isEmpty() && time < 2 * MINUTE) {
+			time += SECOND;
+		}
+		assertThat(simulation.runUntil(time + 4 * SECOND).aside()).containsExactly(owner);
+		isDead.set(true);
+		simulation.runUntil(time + 8 * SECOND);
+		isCut.set(false);
+		assertThat(simulation.runUntil(time + 13 * SECOND).aside()).isEmpty();
+		assertThat(simulation.runUntil(time + MINUTE).down()).containsExactly(5);
 	}
 
 	@ParameterizedTest
