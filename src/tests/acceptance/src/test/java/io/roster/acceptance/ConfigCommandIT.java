@@ -180,7 +180,8 @@ class ConfigCommandIT {
 		Path broken = Files.writeString(files.resolve("visits.yml"), "a: [");
 		assertThat(apply(1, files)).contains("visits.yml: The file cannot be read");
 		Files.delete(broken);
-		assertThat(apply(0, files, "--dry-run")).contains("vets-service,canary:\n+ a=2", "looks like a password");
+		assertThat(apply(0, files, "--dry-run")).contains("vets-service,canary:\n+ a=2", "+ db.password=******")
+			.doesNotContain("plain");
 		assertThat(this.client.checkExists().forPath("/config/vets-service")).isNull();
 		assertThat(apply(0, files)).contains("Written: vets-service").containsOnlyOnce("no running instance");
 
