@@ -1,16 +1,21 @@
 package io.roster.registry.instances.check;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 import io.roster.registry.instances.check.CheckSimulation.Network;
 import io.roster.registry.instances.check.CheckSimulation.Outcome;
+import io.roster.registry.instances.replicas.CheckReport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -103,6 +108,42 @@ class StepAsideRuleTests {
 		isCut.set(false);
 		assertThat(simulation.runUntil(time + 13 * SECOND).aside()).isEmpty();
 		assertThat(simulation.runUntil(time + MINUTE).down()).containsExactly(5);
+	}
+
+	@ParameterizedTest
+	@MethodSource("seeds")
+	void aReplicaStaysAsideAfterARepairThatLeavesOneInstanceMissed(long seed) {
+		int owner = ownerOf(5, seed, 2);
+		Network network = (replica, instance, time, chance) -> {
+			boolean isMissed = replica == owner && time >= MINUTE && (time < 2 * MINUTE || instance == 5);
+			return isMissed ? Outcome.SILENT : Outcome.PASSES;
+		};
+		CheckSimulation simulation = new CheckSimulation(seed, 8, 2, network);
+		for (int time = 2 * MINUTE; time < 3 * MINUTE; time += SECOND) {
+			assertThat(simulation.runUntil(time).aside()).containsExactly(owner);
+		}
+		assertThat(simulation.down()).isEmpty();
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "4, false", "5, true" })
+	void connectionsCountAsOneRepairOnlyWithinFiveSeconds(int secondsApart, boolean staysAside) {
+		StepAsideRule rule = new StepAsideRule();
+		Map<String, Integer> reached = Map.of("first:80", 12, "second:80", 12, "dead:80", 12);
+		reached.keySet().forEach((address) -> rule.checkMissed(address, false, 0));
+		List<CheckReport> beforeTheDeath = List.of(new CheckReport(true, Set.of(), reached, null));
+		long now = 0;
+		for (int round = 0; round < 20; round++) {
+			now += StepAsideRule.ROUND.toNanos();
+			rule.beginRound(beforeTheDeath, now).forEach((address) -> rule.tried(address, false));
+		}
+		List<CheckReport> others = List
+			.of(new CheckReport(true, Set.of(), Map.of("first:80", 12, "second:80", 12), null));
+		rule.beginRound(others, now);
+		rule.tried("first:80", true);
+		rule.beginRound(others, now + TimeUnit.SECONDS.toNanos(secondsApart));
+		rule.tried("second:80", true);
+		assertThat(rule.report("replica").unreachable() != null).isEqualTo(staysAside);
 	}
 
 	@ParameterizedTest
