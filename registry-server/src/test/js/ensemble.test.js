@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 
 import * as ensemble from 'console/ensemble/ensemble.js';
+import { renderMemberTable } from 'console/shared/members.js';
 import { ago, HOUR, MINUTE } from './support/clock.js';
 import { activity, reset, sendActivity } from './support/events.js';
 import { draw, textsOf } from './support/page.js';
@@ -40,4 +41,14 @@ test('an outage from before a member led is not the cause of its replacement', (
   sendActivity(member(2, 'AWAY', HOUR), member(2, 'BACK', 2 * MINUTE));
   const story = storyOf(election(3, 2, 1, MINUTE), election(2, 3, 2, 2 * MINUTE));
   assert.match(story, /Roster has no record that it stopped answering/);
+});
+
+test('a follower is behind only by transactions of the same epoch', () => {
+  const inEpoch3 = (role, zxid) => ({ role, zxid: String(zxid), epoch: 3, state: role, latencyMs: 0 });
+  const lagOf = (leader, follower) =>
+    textsOf(draw(renderMemberTable([inEpoch3('leader', leader), inEpoch3('follower', follower)])), 'td small');
+  assert.deepEqual(lagOf(0x300000005, 0x300000002), ['3 transactions behind']);
+  assert.deepEqual(lagOf(0x300000002, 0x300000005), []);
+  // After an election, a follower has its old zxid until the first write.
+  assert.deepEqual(lagOf(0x300000000, 0x200000008), []);
 });

@@ -114,13 +114,17 @@ function renderFollowers(leader, followers) {
     </ul>`;
 }
 
-/** Renders how many transactions a member is behind the leader, if both are in the same epoch. */
+/**
+ * Renders how many transactions a member is behind the leader, if both zxids are of the same epoch.
+ * After an election, a follower is in the new epoch, but has its old zxid until the first write.
+ */
 function renderLag(member, leader) {
   if (!leader || member === leader || member.zxid === null || leader.zxid === null) {
     return nothing;
   }
   const lag = BigInt(leader.zxid) - BigInt(member.zxid);
-  const isBehind = lag > 0n && member.role !== 'standalone' && member.epoch === leader.epoch;
+  const isSameEpoch = parseZxid(member.zxid).epoch === parseZxid(leader.zxid).epoch;
+  const isBehind = lag > 0n && member.role !== 'standalone' && isSameEpoch;
   if (!isBehind) {
     return nothing;
   }
