@@ -69,7 +69,9 @@ class TroubledMembersIT {
 			assertThat(console.main()).containsText("Member " + first + ", the leader until then, stopped answering");
 			int second = ensemble.leaderId();
 			ensemble.stop(second);
-			assertThat(console.main()).containsText("No quorum");
+			// The outage is recorded only once the server has lost its own connection.
+			Locator lines = console.main().locator("ol.events > li");
+			assertThat(lines.filter(containing("no quorum")).filter(containing("not back yet"))).hasCount(1);
 			ensemble.start(first, false);
 			ensemble.start(second, false);
 			assertThat(console.main()).containsText("Member " + second + ", the leader until then, stopped answering");
