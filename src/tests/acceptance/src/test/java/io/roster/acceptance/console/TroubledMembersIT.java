@@ -68,10 +68,12 @@ class TroubledMembersIT {
 			ensemble.stop(first);
 			assertThat(console.main()).containsText("Member " + first + ", the leader until then, stopped answering");
 			int second = ensemble.leaderId();
+			Locator lines = console.main().locator("ol.events > li");
+			Locator openOutages = lines.filter(containing("no quorum")).filter(containing("not back yet"));
+			assertThat(openOutages).hasCount(0);
 			ensemble.stop(second);
 			// The outage is recorded only once the server has lost its own connection.
-			Locator lines = console.main().locator("ol.events > li");
-			assertThat(lines.filter(containing("no quorum")).filter(containing("not back yet"))).hasCount(1);
+			assertThat(openOutages).hasCount(1);
 			ensemble.start(first, false);
 			ensemble.start(second, false);
 			assertThat(console.main()).containsText("Member " + second + ", the leader until then, stopped answering");
