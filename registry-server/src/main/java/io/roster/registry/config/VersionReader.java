@@ -42,7 +42,8 @@ public class VersionReader {
 	 */
 	VersionsView versions(ConfigSnapshot snapshot, PropertyKey key) {
 		PropertyNodes current = snapshot.getProperties(key.application()).get(key.key());
-		List<PropertyVersion> versions = ConfigSnapshot.merge(read(snapshot.recordsOf(key)).values(), current);
+		List<PropertyVersion> versions = ConfigSnapshot.merge(read(snapshot, snapshot.recordsOf(key)).values(),
+				current);
 		if (versions.isEmpty()) {
 			throw Problem.NO_SUCH_PROPERTY.exception(key + " is not there.");
 		}
@@ -53,7 +54,7 @@ public class VersionReader {
 	 * Returns the versions by the paths of their records, without invalid records and
 	 * those that have been trimmed since. Fails if ZooKeeper is needed, and unreachable.
 	 */
-	public Map<String, PropertyVersion> read(Collection<Node> records) {
+	public Map<String, PropertyVersion> read(ConfigSnapshot snapshot, Collection<Node> records) {
 		Map<String, PropertyVersion> versions = new HashMap<>();
 		List<String> batch = new ArrayList<>();
 		int bytes = 0;
@@ -65,7 +66,7 @@ public class VersionReader {
 			int size = PropertyNodes.stat(record).getDataLength()
 					+ record.path().getBytes(StandardCharsets.UTF_8).length + READ_OVERHEAD_BYTES;
 			if (bytes + size > BATCH_BYTES || batch.size() == Znodes.MAX_READS) {
-				readBatch(batch, versions);
+				readBatch(snapshot, batch, versions);
 				batch = new ArrayList<>();
 				bytes = 0;
 			}
@@ -74,7 +75,7 @@ public class VersionReader {
 				bytes += size;
 			}
 		}
-		readBatch(batch, versions);
+		readBatch(snapshot, batch, versions);
 		return versions;
 	}
 
@@ -83,11 +84,13 @@ public class VersionReader {
 		return bytes < 2 * BATCH_BYTES;
 	}
 
-	private void readBatch(List<String> paths, Map<String, PropertyVersion> versions) {
+	private void readBatch(ConfigSnapshot snapshot, List<String> paths, Map<String, PropertyVersion> versions) {
 		if (paths.isEmpty()) {
 			return;
 		}
-		if (this.tree.isStale()) {
+		// ZooKeeper has just answered for a whole snapshot. A pause of this process also
+		// makes the tree stale.
+		if (!snapshot.isWhole() && this.tree.isStale()) {
 			throw Problem.ENSEMBLE_UNREACHABLE.exception("Old versions are read from ZooKeeper.");
 		}
 		for (Reply reply : Tasks.withTimeout(Znodes.of(this.coordination).readAll(paths)).join()) {

@@ -55,10 +55,11 @@ final class ApplicationHistory {
 			.filter((name) -> PropertyKey.withoutProfile(name).equals(this.application))
 			.toList();
 		Snapshot records = config.records();
-		Map<String, PropertyVersion> versions = reader.read(this.contexts.stream()
+		List<Node> allRecords = this.contexts.stream()
 			.flatMap((name) -> config.historyFolders(name).stream())
 			.flatMap((folder) -> records.children(folder.path()).stream())
-			.toList());
+			.toList();
+		Map<String, PropertyVersion> versions = reader.read(config, allRecords);
 		for (String name : this.contexts) {
 			Map<String, PropertyNodes> stored = config.getProperties(name);
 			for (Node folder : config.historyFolders(name)) {

@@ -11,17 +11,21 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.Subscription;
 import io.roster.coordination.znode.Znodes;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.AbstractServerTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Problems;
+import io.roster.registry.config.ConfigSnapshot;
 import io.roster.registry.config.ConfigTree;
 import io.roster.registry.config.Edit;
 import io.roster.registry.config.StepGuard;
@@ -41,6 +45,7 @@ import org.springframework.test.context.TestPropertySource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.awaitility.Awaitility.await;
 
 /**
  * A change is written as {@code key=value}, a deletion as {@code key}, and a key of a
@@ -276,6 +281,29 @@ class ConfigRollbackTests extends AbstractServerTests {
 		}
 		assertThatExceptionOfType(ProblemException.class).isThrownBy(monthsLater::call)
 			.withMessageContaining("older than 30 days");
+	}
+
+	@Test
+	void aPauseAfterTheSyncDoesNotFailTheReadOfOldVersions(@Autowired ConfigTree tree, @Autowired VersionReader reader)
+			throws Exception {
+		for (String change : List.of("a=1", "a=2", "a=3")) {
+			step("paused", change);
+		}
+		ConfigSnapshot synced = tree.read().get();
+		FutureTask<ApplicationHistory> history = new FutureTask<>(
+				() -> new ApplicationHistory(synced, reader, "paused"));
+		CompletableFuture<Boolean> pause = new CompletableFuture<>();
+		try (Subscription _ = tree.onChange((_) -> pause.join())) {
+			this.nodes.write("/config/other/a", "1");
+			await().atMost(Duration.ofSeconds(30)).until(tree::isStale);
+			Thread request = Thread.ofPlatform().start(history);
+			await().atMost(Duration.ofSeconds(30)).until(() -> request.getState() != Thread.State.RUNNABLE);
+		}
+		finally {
+			pause.complete(true);
+		}
+		assertThat(history.get().steps()).hasSize(3);
+		await().atMost(Duration.ofSeconds(30)).until(() -> !tree.isStale());
 	}
 
 	@Test
