@@ -74,10 +74,10 @@ final class MemberArchive {
 				.filter((file) -> file.getKey().startsWith("snapshot"))
 				.max(Map.Entry.comparingByValue())
 				.orElseThrow(() -> invalidArchive("has no file snapshot.* of ZooKeeper"));
-			long availableBytes = freeHeap() / 3;
-			requireHeap(availableBytes, snapshot.getValue() * 3);
+			HeapShare heap = HeapShare.ofThisProcess();
+			requireFit(heap.hasRoomFor(snapshot.getValue() * 3));
 			DataTree tree = new DataTree();
-			boolean hasGap = load(folder, sizes.keySet(), tree, availableBytes);
+			boolean hasGap = load(folder, sizes.keySet(), tree, heap);
 			Path replayed = folder.resolve("replayed");
 			new FileSnap(folder.toFile()).serialize(tree, new HashMap<>(), replayed.toFile(), false);
 			// The archive file is readable only by its owner. A move would replace the
@@ -99,14 +99,13 @@ final class MemberArchive {
 	}
 
 	/** Returns whether transactions are missing from the loaded tree. */
-	private static boolean load(Path folder, Set<String> fileNames, DataTree tree, long availableBytes)
-			throws IOException {
+	private static boolean load(Path folder, Set<String> fileNames, DataTree tree, HeapShare heap) throws IOException {
 		LogContinuity continuity = new LogContinuity(fileNames);
 		FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
 		try (Closeable _ = files::close) {
 			files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> {
-				requireHeap(availableBytes,
-						tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount());
+				long bytes = tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount();
+				requireFit(heap.mayKeep(bytes));
 				continuity.recordTransaction(loadedSnapshotZxid(files), header.getZxid());
 			});
 			return continuity.hasGapAfter(loadedSnapshotZxid(files));
@@ -172,15 +171,8 @@ final class MemberArchive {
 		return size;
 	}
 
-	/** An embedded member may be using most of the heap. */
-	private static long freeHeap() {
-		Runtime runtime = Runtime.getRuntime();
-		runtime.gc();
-		return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
-	}
-
-	private static void requireHeap(long availableBytes, long bytes) {
-		if (bytes > availableBytes) {
+	private static void requireFit(boolean fits) {
+		if (!fits) {
 			throw invalidArchive(
 					"has more znodes than fit into a third of this server's free heap. Give the server more heap");
 		}
