@@ -2,49 +2,41 @@ package io.roster.registry.ensemble.backup;
 
 import java.util.function.LongSupplier;
 
+import org.jspecify.annotations.Nullable;
+
 /**
  * A third of the free heap, for one task. An embedded member may be using most of the
- * heap. A collection pauses the whole server, so it is forced only once, and only before
- * the task would be refused. Not thread-safe.
+ * heap. Measuring it pauses the whole server, so a small task does without. Not
+ * thread-safe.
  */
 final class HeapShare {
 
-	private static final int PARTS = 3;
+	/** Small, because what the task holds by then no longer counts as free. */
+	static final long UNMEASURED_BYTES = 1024 * 1024;
 
 	private final LongSupplier freeBytes;
 
-	private final Runnable collection;
+	private @Nullable Long maxBytes;
 
-	private long maxBytes;
-
-	private boolean hasCollected;
-
-	HeapShare(LongSupplier freeBytes, Runnable collection) {
+	HeapShare(LongSupplier freeBytes) {
 		this.freeBytes = freeBytes;
-		this.collection = collection;
-		this.maxBytes = freeBytes.getAsLong() / PARTS;
 	}
 
 	static HeapShare ofThisProcess() {
-		Runtime runtime = Runtime.getRuntime();
-		return new HeapShare(() -> runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory(), runtime::gc);
+		return new HeapShare(() -> {
+			Runtime runtime = Runtime.getRuntime();
+			runtime.gc();
+			return runtime.maxMemory() - runtime.totalMemory() + runtime.freeMemory();
+		});
 	}
 
-	/** Returns whether a task that holds nothing yet may take this many bytes. */
-	boolean hasRoomFor(long bytes) {
-		return fits(bytes, 0);
-	}
-
-	/** Returns whether the task may keep the bytes that it already holds. */
-	boolean mayKeep(long bytes) {
-		return fits(bytes, bytes);
-	}
-
-	private boolean fits(long bytes, long heldBytes) {
-		if (bytes > this.maxBytes && !this.hasCollected) {
-			this.hasCollected = true;
-			this.collection.run();
-			this.maxBytes = (this.freeBytes.getAsLong() + heldBytes) / PARTS;
+	/** Returns whether the task may hold this many bytes in all. */
+	boolean allows(long bytes) {
+		if (bytes <= UNMEASURED_BYTES) {
+			return true;
+		}
+		if (this.maxBytes == null) {
+			this.maxBytes = this.freeBytes.getAsLong() / 3;
 		}
 		return bytes <= this.maxBytes;
 	}

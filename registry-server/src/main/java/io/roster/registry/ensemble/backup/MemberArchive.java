@@ -75,7 +75,7 @@ final class MemberArchive {
 				.max(Map.Entry.comparingByValue())
 				.orElseThrow(() -> invalidArchive("has no file snapshot.* of ZooKeeper"));
 			HeapShare heap = HeapShare.ofThisProcess();
-			requireFit(heap.hasRoomFor(snapshot.getValue() * 3));
+			requireHeap(heap, snapshot.getValue() * 3);
 			DataTree tree = new DataTree();
 			boolean hasGap = load(folder, sizes.keySet(), tree, heap);
 			Path replayed = folder.resolve("replayed");
@@ -104,8 +104,7 @@ final class MemberArchive {
 		FileTxnSnapLog files = new FileTxnSnapLog(folder.toFile(), folder.toFile());
 		try (Closeable _ = files::close) {
 			files.restore(tree, new ConcurrentHashMap<>(), (header, change, digest) -> {
-				long bytes = tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount();
-				requireFit(heap.mayKeep(bytes));
+				requireHeap(heap, tree.cachedApproximateDataSize() + (long) ZNODE_OVERHEAD_BYTES * tree.getNodeCount());
 				continuity.recordTransaction(loadedSnapshotZxid(files), header.getZxid());
 			});
 			return continuity.hasGapAfter(loadedSnapshotZxid(files));
@@ -171,8 +170,8 @@ final class MemberArchive {
 		return size;
 	}
 
-	private static void requireFit(boolean fits) {
-		if (!fits) {
+	private static void requireHeap(HeapShare heap, long bytes) {
+		if (!heap.allows(bytes)) {
 			throw invalidArchive(
 					"has more znodes than fit into a third of this server's free heap. Give the server more heap");
 		}

@@ -297,7 +297,8 @@ class ConfigRollbackTests extends AbstractServerTests {
 			this.nodes.write("/config/other/a", "1");
 			await().atMost(Duration.ofSeconds(30)).until(tree::isStale);
 			Thread request = Thread.ofPlatform().start(history);
-			await().atMost(Duration.ofSeconds(30)).until(() -> request.getState() != Thread.State.RUNNABLE);
+			await().atMost(Duration.ofSeconds(30))
+				.until(() -> history.isDone() || request.getState() == Thread.State.WAITING);
 		}
 		finally {
 			pause.complete(true);

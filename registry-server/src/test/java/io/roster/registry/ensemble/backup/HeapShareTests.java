@@ -4,42 +4,40 @@ import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** The heap has room for 900 bytes, of which 600 are garbage at first. */
 class HeapShareTests {
+
+	private static final long MB = 1024 * 1024;
 
 	private long heldBytes;
 
-	private int collections;
+	private int measurements;
 
-	private final HeapShare share = new HeapShare(() -> ((this.collections > 0) ? 900 : 300) - this.heldBytes,
-			() -> this.collections++);
+	private final HeapShare share = new HeapShare(() -> {
+		this.measurements++;
+		return 210 * MB - this.heldBytes;
+	});
 
 	@Test
-	void aTaskThatFitsBesideTheGarbageForcesNoCollection() {
-		assertThat(this.share.hasRoomFor(100)).isTrue();
-		assertThat(holds(100)).isTrue();
-		assertThat(this.collections).isZero();
+	void aSmallTaskDoesNotPauseTheServer() {
+		assertThat(this.share.allows(HeapShare.UNMEASURED_BYTES)).isTrue();
+		assertThat(this.measurements).isZero();
 	}
 
 	@Test
-	void garbageDoesNotCountAgainstATask() {
-		assertThat(this.share.hasRoomFor(300)).isTrue();
-		assertThat(this.share.hasRoomFor(301)).isFalse();
-		assertThat(this.collections).isOne();
+	void aLargeTaskGetsAThirdOfTheFreeHeap() {
+		assertThat(this.share.allows(70 * MB)).isTrue();
+		assertThat(this.share.allows(70 * MB + 1)).isFalse();
+		assertThat(this.measurements).isOne();
 	}
 
 	@Test
-	void aGrowingTaskGetsTheSameShareWithOneCollection() {
-		for (long bytes = 1; bytes <= 300; bytes++) {
-			assertThat(holds(bytes)).isTrue();
+	void aGrowingTaskKeepsItsShareEvenIfItHoldsTwiceItsEstimate() {
+		for (long estimate = 0; estimate <= 69 * MB; estimate += MB / 2) {
+			this.heldBytes = 2 * estimate;
+			assertThat(this.share.allows(estimate)).isTrue();
 		}
-		assertThat(holds(301)).isFalse();
-		assertThat(this.collections).isOne();
-	}
-
-	private boolean holds(long bytes) {
-		this.heldBytes = bytes;
-		return this.share.mayKeep(bytes);
+		assertThat(this.share.allows(71 * MB)).isFalse();
+		assertThat(this.measurements).isOne();
 	}
 
 }
