@@ -141,7 +141,7 @@ class BackupController {
 			}
 			LogState logState = LogState.ABSENT;
 			if (MemberArchive.isArchive(backup)) {
-				logState = MemberArchive.replay(backup);
+				logState = MemberArchive.replay(backup, HeapShare.ofThisProcess());
 			}
 			boolean hasLog = logState != LogState.ABSENT;
 			String subtree = selectedPath.equals("/") ? null : selectedPath;

@@ -9,9 +9,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.Map;
+import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -22,8 +22,9 @@ import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.zookeeper.server.DataTree;
 import org.apache.zookeeper.server.persistence.FileSnap;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;
-
+import org.apache.zookeeper.server.persistence.SnapStream;
 import org.apache.zookeeper.server.persistence.SnapshotInfo;
+
 import org.springframework.util.FileSystemUtils;
 
 /**
@@ -65,19 +66,18 @@ final class MemberArchive {
 	 * Overwrites the given archive file with a snapshot of the member's latest state.
 	 * @throws InvalidRequestException if the archive is invalid or too large for the heap
 	 */
-	static LogState replay(Path archive) throws IOException {
+	static LogState replay(Path archive, HeapShare heap) throws IOException {
 		Path folder = Files.createTempDirectory("roster-member-");
 		try {
-			Map<String, Long> sizes = unpack(archive, Files.createDirectory(folder.resolve("version-2")));
-			Map.Entry<String, Long> snapshot = sizes.entrySet()
-				.stream()
-				.filter((file) -> file.getKey().startsWith("snapshot"))
-				.max(Map.Entry.comparingByValue())
-				.orElseThrow(() -> invalidArchive("has no file snapshot.* of ZooKeeper"));
-			HeapShare heap = HeapShare.ofThisProcess();
-			requireHeap(heap, snapshot.getValue() * 3);
+			Path data = Files.createDirectory(folder.resolve("version-2"));
+			Set<String> names = unpack(archive, data);
+			List<String> snapshots = names.stream().filter((name) -> name.startsWith("snapshot")).toList();
+			if (snapshots.isEmpty()) {
+				throw invalidArchive("has no file snapshot.* of ZooKeeper");
+			}
+			snapshots.forEach((name) -> requireHeapForSnapshot(heap, data.resolve(name)));
 			DataTree tree = new DataTree();
-			boolean hasGap = load(folder, sizes.keySet(), tree, heap);
+			boolean hasGap = load(folder, names, tree, heap);
 			Path replayed = folder.resolve("replayed");
 			new FileSnap(folder.toFile()).serialize(tree, new HashMap<>(), replayed.toFile(), false);
 			// The archive file is readable only by its owner. A move would replace the
@@ -85,7 +85,7 @@ final class MemberArchive {
 			try (OutputStream out = Files.newOutputStream(archive)) {
 				Files.copy(replayed, out);
 			}
-			if (sizes.keySet().stream().noneMatch((name) -> name.startsWith("log"))) {
+			if (names.stream().noneMatch((name) -> name.startsWith("log"))) {
 				return LogState.ABSENT;
 			}
 			return hasGap ? LogState.WITH_GAP : LogState.CONTINUOUS;
@@ -95,6 +95,21 @@ final class MemberArchive {
 		}
 		finally {
 			FileSystemUtils.deleteRecursively(folder);
+		}
+	}
+
+	/** Reads the file to learn its size, because ZooKeeper may have compressed it. */
+	private static void requireHeapForSnapshot(HeapShare heap, Path snapshot) {
+		byte[] block = new byte[BLOCK_BYTES];
+		long size = 0;
+		try (InputStream in = SnapStream.getInputStream(snapshot.toFile())) {
+			for (int count = in.read(block); count >= 0; count = in.read(block)) {
+				size += count;
+				requireHeap(heap, size * 3);
+			}
+		}
+		catch (IOException ex) {
+			// ZooKeeper skips a torn snapshot, and fails if it finds no other.
 		}
 	}
 
@@ -116,8 +131,8 @@ final class MemberArchive {
 		return (snapshot != null) ? snapshot.zxid : 0;
 	}
 
-	private static Map<String, Long> unpack(Path archive, Path folder) throws IOException {
-		Map<String, Long> sizes = new TreeMap<>();
+	private static Set<String> unpack(Path archive, Path folder) throws IOException {
+		Set<String> names = new TreeSet<>();
 		Predicate<String> isMemberData = selectMemberData(archive);
 		try (TarArchiveInputStream tar = new TarArchiveInputStream(SnapshotReader.open(archive))) {
 			for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
@@ -125,13 +140,13 @@ final class MemberArchive {
 				if (!entry.isFile() || !NAME.matcher(name).matches() || !isMemberData.test(entry.getName())) {
 					continue;
 				}
-				long size = copySparse(tar, folder.resolve(name));
-				if (sizes.put(name, size) != null) {
+				if (!names.add(name)) {
 					throw invalidArchive("has two files " + name + ". It must be of one member");
 				}
+				copySparse(tar, folder.resolve(name));
 			}
 		}
-		return sizes;
+		return names;
 	}
 
 	/**
@@ -154,7 +169,7 @@ final class MemberArchive {
 	 * ZooKeeper pads each log with zeros up to 64 MB, and this padding takes no disk
 	 * space in a sparse file.
 	 */
-	private static long copySparse(InputStream in, Path target) throws IOException {
+	private static void copySparse(InputStream in, Path target) throws IOException {
 		byte[] zeros = new byte[BLOCK_BYTES];
 		long size = 0;
 		try (RandomAccessFile out = new RandomAccessFile(target.toFile(), "rw")) {
@@ -167,7 +182,6 @@ final class MemberArchive {
 			}
 			out.setLength(size);
 		}
-		return size;
 	}
 
 	private static void requireHeap(HeapShare heap, long bytes) {

@@ -1,12 +1,15 @@
 package io.roster.registry.ensemble.backup;
 
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.HashMap;
+import java.util.zip.GZIPOutputStream;
 
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.ensemble.backup.MemberArchive.LogState;
@@ -25,6 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,6 +38,13 @@ class MemberArchiveTests {
 
 	@TempDir
 	private Path folder;
+
+	private int measurements;
+
+	private final HeapShare heap = new HeapShare(() -> {
+		this.measurements++;
+		return 6 * 1024 * 1024;
+	});
 
 	@ParameterizedTest
 	@CsvSource(textBlock = """
@@ -51,6 +62,40 @@ class MemberArchiveTests {
 		Path archive = archiveOf("a/version-2/snapshot.0", "b/version-2/snapshot.0");
 		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> replay(archive))
 			.withMessageContaining("must be of one member");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "snapshot.0, 100, 0", "snapshot.0, 500000, 1", "snapshot.0.gz, 500000, 1" })
+	void onlyALargeSnapshotNeedsAMeasurement(String name, int bytes, int expected) throws Exception {
+		assertThat(MemberArchive.replay(archiveWithZnode(name, bytes), this.heap)).isEqualTo(LogState.ABSENT);
+		assertThat(this.measurements).isEqualTo(expected);
+	}
+
+	@ParameterizedTest
+	@ValueSource(strings = { "snapshot.0", "snapshot.0.gz" })
+	void aSnapshotAboveTheShareOfTheHeapIsRefused(String name) throws Exception {
+		Path archive = archiveWithZnode(name, 800_000);
+		assertThatExceptionOfType(InvalidRequestException.class).isThrownBy(() -> replay(archive))
+			.withMessageContaining("more heap");
+	}
+
+	private Path archiveWithZnode(String name, int bytes) throws Exception {
+		DataTree tree = new DataTree();
+		tree.createNode("/zeros", new byte[bytes], Ids.OPEN_ACL_UNSAFE, 0, -1, 0, 0);
+		Path snapshot = this.folder.resolve("entry");
+		new FileSnap(this.folder.toFile()).serialize(tree, new HashMap<>(), snapshot.toFile(), false);
+		ByteArrayOutputStream content = new ByteArrayOutputStream();
+		try (OutputStream out = name.endsWith(".gz") ? new GZIPOutputStream(content) : content) {
+			Files.copy(snapshot, out);
+		}
+		Files.write(snapshot, content.toByteArray());
+		Path archive = this.folder.resolve("member.tar");
+		try (TarArchiveOutputStream tar = new TarArchiveOutputStream(Files.newOutputStream(archive))) {
+			tar.putArchiveEntry(new TarArchiveEntry(snapshot, name));
+			Files.copy(snapshot, tar);
+			tar.closeArchiveEntry();
+		}
+		return archive;
 	}
 
 	@ParameterizedTest
@@ -81,7 +126,7 @@ class MemberArchiveTests {
 			}
 			log.commit();
 		}
-		assertThat(MemberArchive.replay(archiveWithoutPadding(data))).isEqualTo(state);
+		assertThat(MemberArchive.replay(archiveWithoutPadding(data), this.heap)).isEqualTo(state);
 	}
 
 	private Path archiveWithoutPadding(File data) throws IOException {
@@ -117,7 +162,7 @@ class MemberArchiveTests {
 	}
 
 	private String replay(Path archive) throws IOException {
-		MemberArchive.replay(archive);
+		MemberArchive.replay(archive, this.heap);
 		Files.move(archive, this.folder.resolve("snapshot.0"));
 		DataTree tree = new DataTree();
 		new FileSnap(this.folder.toFile()).deserialize(tree, new HashMap<>());
