@@ -1,6 +1,7 @@
 package io.roster.registry.ensemble.backup;
 
 import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -102,7 +103,7 @@ final class MemberArchive {
 	private static void requireHeapForSnapshot(HeapShare heap, Path snapshot) {
 		byte[] block = new byte[BLOCK_BYTES];
 		long size = 0;
-		try (InputStream in = SnapStream.getInputStream(snapshot.toFile())) {
+		try (InputStream in = openIfValid(snapshot.toFile())) {
 			for (int count = in.read(block); count >= 0; count = in.read(block)) {
 				size += count;
 				requireHeap(heap, size * 3);
@@ -111,6 +112,11 @@ final class MemberArchive {
 		catch (IOException ex) {
 			// ZooKeeper skips a torn snapshot, and fails if it finds no other.
 		}
+	}
+
+	private static InputStream openIfValid(File snapshot) throws IOException {
+		return SnapStream.isValidSnapshot(snapshot) ? SnapStream.getInputStream(snapshot)
+				: InputStream.nullInputStream();
 	}
 
 	/** Returns whether transactions are missing from the loaded tree. */

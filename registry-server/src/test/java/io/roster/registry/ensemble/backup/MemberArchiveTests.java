@@ -79,6 +79,15 @@ class MemberArchiveTests {
 			.withMessageContaining("more heap");
 	}
 
+	@ParameterizedTest
+	@ValueSource(strings = { "snapshot.1", "snapshot.1.gz", "snapshot.1.snappy" })
+	void aFileThatIsNoSnapshotIsSkipped(String name) throws Exception {
+		File data = Files.createDirectory(this.folder.resolve("data")).toFile();
+		new FileSnap(data).serialize(new DataTree(), new HashMap<>(), new File(data, "snapshot.2"), false);
+		Files.write(data.toPath().resolve(name), new byte[] { -1, -1, -1, -1, 7, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0, 0 });
+		assertThat(MemberArchive.replay(archiveWithoutPadding(data), this.heap)).isEqualTo(LogState.ABSENT);
+	}
+
 	private Path archiveWithZnode(String name, int bytes) throws Exception {
 		DataTree tree = new DataTree();
 		tree.createNode("/zeros", new byte[bytes], Ids.OPEN_ACL_UNSAFE, 0, -1, 0, 0);
