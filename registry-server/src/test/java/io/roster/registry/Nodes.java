@@ -25,7 +25,7 @@ public final class Nodes implements AutoCloseable {
 	private final CuratorFramework client;
 
 	public Nodes(String connectString) throws InterruptedException {
-		this.client = CuratorFrameworkFactory.newClient(connectString, 10_000, 10_000, new RetryForever(100));
+		this.client = CuratorFrameworkFactory.newClient(connectString, new RetryForever(100));
 		this.client.start();
 		assertThat(this.client.blockUntilConnected(30, TimeUnit.SECONDS)).isTrue();
 	}
