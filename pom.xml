@@ -56,7 +56,10 @@
          A test provokes a failed thread start. The JVM's log of it would corrupt Surefire's channel, and only repeats the exception.
          Spring's tests load Mockito, which attaches an agent. The last three options let it do so without a second process or a JVM warning.
          On two processors, the common pool would have one thread, and tests that block it would wait for each other. -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -Xshare:off</test.jvm>
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m ${test.collector} -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -Xshare:off</test.jvm>
+    <!-- The serial collector costs least, but it stops a large heap for so long that ZooKeeper sessions expire.
+         Modules whose tests keep many applications in one process set this to G1. -->
+    <test.collector>-XX:+UseSerialGC</test.collector>
     <!-- Surefire and Failsafe write the output of tests to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Modules that contain only tests set this to true. -->
