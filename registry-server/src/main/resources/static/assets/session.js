@@ -125,7 +125,6 @@ async function reloadCaller() {
   }
 }
 
-/** A replica of the last release sends no applications. */
 const grantOf = (caller) => caller?.applications ?? [];
 
 function hasLostRights(before, now) {

@@ -75,6 +75,9 @@ final class AcceptedInputs {
 			"PUT /api/v1/locks/many {\"kind\":\"READ_WRITE\",\"permits\":1}",
 			"POST /api/v1/locks/many/leases {\"mode\":\"SHARED\",\"ttl\":\"1s\",\"metadata\":{\"a\":\"b\"}}",
 			"POST /api/v1/multi-locks {\"locks\":[\"a\",\"b\"],\"ttl\":\"1s\",\"wait\":\"0s\"}",
+			"POST /api/v1/task-runs {\"runs\":[{\"task\":\"" + "t".repeat(200)
+					+ "\",\"name\":\"t\",\"result\":\"ENDED\","
+					+ "\"id\":\"00000000-0000-4000-8000-000000000003\",\"start\":\"1970-01-01T00:00:00Z\"}]}",
 			"POST /api/v1/ensemble/elections/simulate {\"members\":3,\"candidates\":[{\"id\":1,\"epoch\":1,\"zxid\":\"0\"},"
 					+ "{\"id\":2,\"epoch\":1,\"zxid\":\"0\"}]}");
 

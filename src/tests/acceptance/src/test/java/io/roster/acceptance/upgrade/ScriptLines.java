@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
@@ -74,6 +75,7 @@ final class ScriptLines {
 		}
 		script.loseALock();
 		script.claimATask();
+		script.runATask();
 		script.failAHealthCheck();
 		server.kill();
 		for (String command : List.of("services", "status", "doctor")) {
@@ -124,6 +126,22 @@ final class ScriptLines {
 			.atMost(BOUND)
 			.until(() -> DataFolder.read(this.server, "/api/v1/locks/" + OwnClaimProgram.LOCK).has("application"));
 		add("roster locks --json (a task is claimed)", this.roster.start("locks", "--json"));
+	}
+
+	private void runATask() throws IOException, InterruptedException {
+		Instant start = Instant.now();
+		Http.Answer reported = Http.post(this.server.uri("/api/v1/task-runs"), """
+				{"runs":[{"task":"Shop.mail-1","name":"Shop.mail","id":"%1$s","result":"SUCCEEDED","due":"%2$s",
+				"start":"%2$s","durationMs":40,"nextDue":"%3$s","application":"shop","owner":"shop-1"}]}"""
+			.formatted(StoredData.lease(1), start, start.plus(Duration.ofDays(1))));
+		assertThat(reported.status()).as(reported.body()).isEqualTo(204);
+		Awaitility.await("the run")
+			.atMost(BOUND)
+			.until(() -> DataFolder.read(this.server, "/api/v1/tasks/Shop.mail-1").has("lastRun"));
+		for (String command : List.of("tasks --json", "tasks Shop.mail --json", "tasks --application shop --json",
+				"tasks unknown", "tasks forget Shop.mail --why removed")) {
+			run(command);
+		}
 	}
 
 	private void failAHealthCheck() throws IOException, InterruptedException {

@@ -38,6 +38,8 @@ final class StoredData {
 
 	static final String RESERVES = "/api/v1/reserves";
 
+	static final String TASKS = "/api/v1/tasks?runs=true";
+
 	private static final String CALLS = "/api/v1/calls";
 
 	private static final String EVENTS = "/api/v1/events?limit=1000";
@@ -86,6 +88,7 @@ final class StoredData {
 		data.writeLocks();
 		data.writeClaim(build);
 		data.writeOwnClaim(build);
+		data.writeTaskRuns();
 		data.writeTeam();
 		data.writeLanes();
 		data.writeReserves(new StoredData(west));
@@ -290,6 +293,27 @@ final class StoredData {
 		this.reads.add(lock);
 	}
 
+	/** Stores a run with each result. One task ends with a failure. */
+	private void writeTaskRuns() {
+		reportRun("Subscriptions.charge", 1, "\"result\":\"SUCCEEDED\"");
+		reportRun("Subscriptions.charge", 2, "\"result\":\"LOST\"");
+		reportRun("Subscriptions.charge", 3, "\"result\":\"FAILED\",\"exception\":\"java.io.IOException\"");
+		reportRun("Subscriptions.charge", 4, "\"result\":\"SKIPPED\",\"reason\":\"BUSY\",\"holder\":\"shop-2\"");
+		reportRun("cleanup", 5, "\"result\":\"ENDED\"");
+		Awaitility.await("the runs").until(() -> send("GET", TASKS, "").findValues("runs").size() == 2);
+		this.reads.addAll(List.of(TASKS, "/api/v1/tasks/cleanup-5f0c7c2e"));
+	}
+
+	/** Runs expire 40 days after the next due time, so that time is far away. */
+	private void reportRun(String task, int day, String result) {
+		Instant due = DUE.minus(Duration.ofDays(10 - day));
+		send("POST", "/api/v1/task-runs", """
+				{"runs":[{"task":"%1$s-5f0c7c2e","name":"%1$s","id":"%2$s","due":"%3$s","start":"%4$s",
+				"durationMs":1500,"nextDue":"2999-01-01T04:00:00Z","nextDueBy":"2999-01-02T04:00:00Z",
+				"application":"shop","owner":"shop-1","service":"shop","endpoint":"10.0.0.16:8080",%5$s}]}"""
+			.formatted(task, lease(100 + day), due, due.plusMillis(20), result));
+	}
+
 	/**
 	 * Claims occurrences of the task with the lock client of a build.
 	 * @return for each occurrence, whether the claim has won
@@ -374,7 +398,7 @@ final class StoredData {
 			String report = report("max-wait");
 			String refusal = data(report);
 			assertThat(refusal).contains("max-wait", "revision", "contexts");
-			assertThat(folder.values()).content().contains("ride.price", "greeting");
+			assertThat(folder.values()).content().contains("ride.price", "greeting", "\"hosts\"");
 			bikes.stop();
 			create("/servers/rider@canary", "PERSISTENT_SEQUENTIAL", inLane);
 			create(report.replaceFirst("[^/]+$", "stored"), "PERSISTENT", refusal);

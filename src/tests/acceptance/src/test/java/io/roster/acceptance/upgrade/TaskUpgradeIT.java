@@ -35,9 +35,9 @@ class TaskUpgradeIT {
 		Build released = Build.of(Release.last());
 		try (RunningApplication server = DataFolder.withUser(this.temporary.resolve("data"))
 			.serve(released, this.temporary)) {
-			assertThat(run(released, server, 0, OWN_TASKS + true)).isEqualTo(BOTH);
+			assertThat(run(released, server, 0)).isEqualTo(BOTH);
 			assertThat(run(Build.present(), server, 1)).isEqualTo(ONLY_THE_SECOND);
-			assertThat(run(released, server, 2, OWN_TASKS + true)).isEqualTo(ONLY_THE_SECOND);
+			assertThat(run(released, server, 2)).isEqualTo(ONLY_THE_SECOND);
 
 			assertThat(run(released, server, 0, OWN_TASKS + false)).isEqualTo(BOTH);
 			assertThat(run(Build.present(), server, 1, OWN_TASKS + false)).isEqualTo(ONLY_THE_SECOND);

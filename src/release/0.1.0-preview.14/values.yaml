@@ -3,6 +3,10 @@
 # names cannot be changed after the installation.
 fullnameOverride: ""
 
+# Name of this installation, such as "prod". The console and the command show it, and a script can require it. It has up
+# to 40 ASCII letters, digits, dots, hyphens and underscores, and begins with a letter or a digit.
+installationName: ""
+
 # DNS domain of the cluster. The ZooKeeper members and the applications reach the members by host names in this domain.
 clusterDomain: cluster.local
 
@@ -85,13 +89,18 @@ access:
   existingSecret: ""
 
   # Additional API keys. Each entry has a principal, a role (viewer, client or operator) and the hash of the key. The
-  # hash is not secret.
+  # hash is not secret. A viewer or a client can also have applications, whose configuration it may change in all
+  # profiles. A name may end with *.
   #
   # For example:
   #   apiKeys:
   #     - principal: billing
   #       role: client
   #       hash: <SHA-256 hash of the key>
+  #     - principal: orders-pipeline
+  #       role: viewer
+  #       hash: <SHA-256 hash of the key>
+  #       applications: [orders, orders-*]
   apiKeys: []
 
   # Settings for accepting JSON Web Tokens in addition to API keys.
@@ -99,7 +108,7 @@ access:
     # URI of the tokens' issuer. If empty, JSON Web Tokens are not accepted.
     issuerUri: ""
 
-    # Accepted values of a token's "aud" claim.
+    # Accepted values of a token's "aud" claim. Required if issuerUri is set.
     audiences: []
 
     # Name of the claim that lists the caller's roles or groups.
@@ -110,6 +119,14 @@ access:
       viewer: []
       client: []
       operator: []
+
+    # Groups in that claim that may change the configuration of some applications. Their members also need a role.
+    #
+    # For example:
+    #   grants:
+    #     - group: team-orders
+    #       applications: [orders, orders-*]
+    grants: []
 
   # Settings for signing in to the console with OpenID Connect.
   signIn:
@@ -202,6 +219,21 @@ zookeeper:
   # volumes.
   observers: 0
 
+  # The login of members and observers to each other. Without it, any ZooKeeper that reaches them can copy all data.
+  login:
+    # Stage of the login. If empty, it is "required". Only if tls.mode is "required" or "mutual", no login is added,
+    # because the certificates authenticate the servers. With "helm template" and Argo CD, name the stage.
+    #
+    # In a running installation, change it by one step per upgrade. Servers without a login begin with "offered":
+    # - offered: the servers accept logins.
+    # - preferred: the servers also log in.
+    # - required: the servers accept only servers that log in.
+    stage: ""
+
+    # Name of an existing Secret to use instead of the generated one, "<release>-members". Its key "password" has at
+    # least 32 random letters and digits. The password can change only in the stage "offered".
+    existingSecret: ""
+
   # Maximum number of connections from one IP address to one server, or 0 for no limit. Behind Istio's sidecar, all
   # clients have the same address.
   maxClientCnxns: 60
@@ -245,11 +277,11 @@ zookeeper:
     # StorageClass of the volume. If empty, the cluster's default class is used.
     className: ""
 
-  # Resource requests and limits of each pod. For production, request 500m of CPU. With less, an election on a busy node
-  # can take so long that holders lose their locks.
+  # Resource requests and limits of each pod. With less than 500m of CPU, an election on a busy node can take so long
+  # that holders lose their locks.
   resources:
     requests:
-      cpu: 100m
+      cpu: 500m
       memory: 832Mi
     limits:
       memory: 832Mi
@@ -375,7 +407,7 @@ backup:
 
   # Persistent volume for the backups. "helm uninstall" keeps it.
   storage:
-    # Size of the volume. It needs room for one backup more than it keeps.
+    # Size of the volume. It needs room for one backup more than it keeps, and for up to five of lost data.
     size: 8Gi
 
     # StorageClass of the volume. If empty, the cluster's default class is used.
