@@ -79,7 +79,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- Loggers, free and refusing ports, a TCP proxy, certificates and damaged data, for the tests of other modules. -->
+            <!-- Loggers, refusing ports, a TCP proxy, certificates and damaged data, for the tests of other modules. -->
             <id>proxy</id>
             <phase>${test.jar.phase}</phase>
             <goals>
@@ -89,7 +89,6 @@
               <includes>
                 <include>io/roster/ensemble/Clients.class</include>
                 <include>io/roster/ensemble/DamagedData.class</include>
-                <include>io/roster/ensemble/FreePort.class</include>
                 <include>io/roster/ensemble/Loggers.class</include>
                 <include>io/roster/ensemble/RefusingPort.class</include>
                 <include>io/roster/ensemble/TcpProxy*</include>

@@ -15,7 +15,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509TrustManager;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.http.stream.WaitingConnections;
 import io.roster.locks.replica.ZooKeeperLocks;
 import org.junit.jupiter.api.AfterAll;
@@ -62,7 +62,7 @@ class GoneClientTests {
 		plain = shared.replica();
 		Path store = keys.resolve("keys.p12");
 		makeKey(store);
-		plainPortOfTls = FreePort.next();
+		plainPortOfTls = FreePorts.next();
 		tls = Replica.start(shared.connectString(), "server.ssl.key-store=" + store,
 				"server.ssl.key-store-password=for-this-test", "server.ssl.key-store-type=PKCS12",
 				"roster.access.plain-port=" + plainPortOfTls);

@@ -8,7 +8,7 @@ import java.time.Duration;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocket;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.TestCertificates;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -42,7 +42,7 @@ class RenewedCertificateTests {
 		Path key = Files.writeString(files.resolve("tls.key"), old.keyPem());
 		Path trusted = Files.writeString(files.resolve("ca.crt"), TestCertificates.certificatesPem(old, renewed));
 		SSLContext client = TestCertificates.withoutKey(old, renewed);
-		int member = FreePort.next();
+		int member = FreePorts.next();
 		try (ConfigurableApplicationContext server = new SpringApplicationBuilder(RegistryServerApplication.class).run(
 				"--server.port=0", "--server.ssl.bundle=own", "--roster.zookeeper.ssl.bundle=own",
 				"--roster.embedded.client-port=" + member, "--roster.embedded.data-dir=" + folder.resolve("data"),

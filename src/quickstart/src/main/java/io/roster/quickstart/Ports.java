@@ -6,15 +6,13 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Properties;
-import java.util.Set;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.PortHolder;
 
 /**
@@ -34,14 +32,6 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	static final int MEMBERS = 3;
 
 	/**
-	 * The start of the range from which free ports are chosen. The range lies below the
-	 * ephemeral ports that systems use for outgoing connections.
-	 */
-	private static final int FREE_FROM = 12_000;
-
-	private static final int FREE_TO = 30_000;
-
-	/**
 	 * Returns the default ports, shifted by the given offset.
 	 */
 	static Ports standard(int bikesvcs, int offset) {
@@ -51,21 +41,15 @@ record Ports(List<Integer> members, List<Integer> quorum, List<Integer> election
 	}
 
 	/**
-	 * Chooses random ports that are currently free, without reserving them.
+	 * Reserves free ports until this JVM ends.
 	 */
 	static Ports free(int bikesvcs) {
-		Set<Integer> found = new LinkedHashSet<>();
-		while (found.size() < 3 * MEMBERS + 3 + bikesvcs) {
-			int candidate = ThreadLocalRandom.current().nextInt(FREE_FROM, FREE_TO);
-			if (PortHolder.isFree(candidate)) {
-				found.add(candidate);
-			}
-		}
-		List<Integer> ports = List.copyOf(found);
-		int next = 3 * MEMBERS;
-		return new Ports(ports.subList(0, MEMBERS), ports.subList(MEMBERS, 2 * MEMBERS),
-				ports.subList(2 * MEMBERS, next), ports.get(next), ports.get(next + 1), ports.get(next + 2),
-				ports.subList(next + 3, ports.size()));
+		return new Ports(freePorts(MEMBERS), freePorts(MEMBERS), freePorts(MEMBERS), FreePorts.next(), FreePorts.next(),
+				FreePorts.next(), freePorts(bikesvcs));
+	}
+
+	private static List<Integer> freePorts(int count) {
+		return Stream.generate(FreePorts::next).limit(count).toList();
 	}
 
 	/**

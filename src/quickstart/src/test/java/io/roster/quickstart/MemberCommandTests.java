@@ -9,11 +9,8 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.LongSupplier;
-import java.util.stream.Stream;
 
-import io.roster.ensemble.PortHolder;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,12 +40,7 @@ class MemberCommandTests {
 	@BeforeEach
 	void choosePorts() throws IOException {
 		DemoFolder folder = DemoFolder.open(this.root);
-		// Below the ports of the ensembles in other tests.
-		Stream.generate(() -> Ports.standard(1, ThreadLocalRandom.current().nextInt(1_000, 5_000)))
-			.filter((ports) -> ports.all().stream().allMatch(PortHolder::isFree))
-			.findFirst()
-			.orElseThrow()
-			.write(folder.portsFile());
+		Ports.free(1).write(folder.portsFile());
 		this.members = Members.in(folder);
 	}
 

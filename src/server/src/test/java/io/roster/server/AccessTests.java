@@ -6,7 +6,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Stream;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.http.access.EndpointCalls;
 import io.roster.http.access.EndpointDeeds;
 import io.roster.http.access.TokenIssuer;
@@ -38,7 +38,7 @@ class AccessTests {
 				ConfigurableApplicationContext context = RosterServer.application()
 					.run(Stream
 						.concat(Stream.of("server.port=0", "server.address=127.0.0.1", "roster.console.lock-service=",
-								"roster.embedded.client-port=" + FreePort.next(),
+								"roster.embedded.client-port=" + FreePorts.next(),
 								"roster.embedded.data-dir=" + this.folder), Stream.of(issuer.properties()))
 						.map((property) -> "--" + property)
 						.toArray(String[]::new))) {

@@ -11,7 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.MemberStartException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,7 @@ class NewMachineTests {
 
 	private final HttpClient http = HttpClient.newHttpClient();
 
-	private final int[] ports = IntStream.generate(FreePort::next).limit(9).toArray();
+	private final int[] ports = IntStream.generate(FreePorts::next).limit(9).toArray();
 
 	@TempDir
 	private Path folder;

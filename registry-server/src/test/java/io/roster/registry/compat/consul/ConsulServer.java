@@ -5,7 +5,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.time.Duration;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.registry.ApiClient;
 import io.roster.registry.compat.Programs;
 import tools.jackson.databind.JsonNode;
@@ -32,7 +32,7 @@ final class ConsulServer implements AutoCloseable {
 
 	private final Path log;
 
-	private final int port = FreePort.next();
+	private final int port = FreePorts.next();
 
 	private final ApiClient api = new ApiClient(this.port);
 
@@ -53,7 +53,7 @@ final class ConsulServer implements AutoCloseable {
 	private Process start() throws IOException {
 		Process started = Programs
 			.run(this.program, "agent", "-dev", "-bind=127.0.0.1", "-client=127.0.0.1", "-http-port=" + this.port,
-					"-server-port=" + FreePort.next(), "-serf-lan-port=" + FreePort.next(), "-serf-wan-port=-1",
+					"-server-port=" + FreePorts.next(), "-serf-lan-port=" + FreePorts.next(), "-serf-wan-port=-1",
 					"-dns-port=-1", "-grpc-port=-1", "-hcl=" + CONFIGURATION)
 			.redirectErrorStream(true)
 			.redirectOutput(this.log.toFile())

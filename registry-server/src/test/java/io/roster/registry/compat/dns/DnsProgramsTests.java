@@ -24,7 +24,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.directory.Directory;
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterAll;
@@ -103,7 +103,7 @@ class DnsProgramsTests {
 	void aResolverWithQnameMinimisationFindsAService() throws Exception {
 		Optional<String> unbound = program("unbound");
 		assumeThat(unbound).isPresent();
-		int port = FreePort.next();
+		int port = FreePorts.next();
 		Path config = Files.writeString(this.folder.resolve("unbound.conf"), """
 				server:
 				    interface: 127.0.0.1
@@ -148,7 +148,7 @@ class DnsProgramsTests {
 		assumeThat(haproxy).isPresent();
 		HttpServer one = application("one");
 		HttpServer two = application("two");
-		int port = FreePort.next();
+		int port = FreePorts.next();
 		Path config = Files.writeString(this.folder.resolve("haproxy.cfg"), """
 				global
 				    maxconn 100

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.registry.AbstractRegistryTests;
 import io.roster.registry.ApiClient;
 import io.roster.registry.compat.Programs;
@@ -65,7 +65,7 @@ class EurekaProgramsTests extends AbstractRegistryTests {
 	void prometheusFindsItsTargets() throws Exception {
 		String prometheus = Programs.find("prometheus", "--version");
 		this.nodes.add("eu-scraped", 9001);
-		int port = FreePort.next();
+		int port = FreePorts.next();
 		Path config = Files.writeString(this.folder.resolve("prometheus.yml"), """
 				scrape_configs:
 				  - job_name: eureka

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Collectors;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.registry.ApiClient;
 import io.roster.registry.Nodes;
 import io.roster.registry.RegistryServerApplication;
@@ -40,7 +40,7 @@ class EmbeddedMemberTests {
 
 	@Test
 	void runsWhereNoEnsembleIsConfiguredAndKeepsItsData() throws Exception {
-		int port = FreePort.next();
+		int port = FreePorts.next();
 		try (ConfigurableApplicationContext app = start(port); Nodes nodes = new Nodes("127.0.0.1:" + port)) {
 			nodes.addPersistent("kept", 9001);
 			awaitInstance(client(app));
@@ -65,9 +65,9 @@ class EmbeddedMemberTests {
 
 	@Test
 	void aMachineWithoutAMajorityShowsEveryConfiguredMember() throws Exception {
-		List<Integer> ports = List.of(FreePort.next(), FreePort.next(), FreePort.next());
+		List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
 		String members = ports.stream()
-			.map((port) -> "127.0.0.1:%d:%d;127.0.0.1:%d".formatted(FreePort.next(), FreePort.next(), port))
+			.map((port) -> "127.0.0.1:%d:%d;127.0.0.1:%d".formatted(FreePorts.next(), FreePorts.next(), port))
 			.collect(Collectors.joining(","));
 		try (ConfigurableApplicationContext app = new SpringApplicationBuilder(RegistryServerApplication.class).run(
 				"--server.port=0", "--roster.embedded.data-dir=" + this.directory,

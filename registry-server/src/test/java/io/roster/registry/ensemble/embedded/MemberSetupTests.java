@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.ensemble.EmbeddedMember;
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.MemberConfig;
 import io.roster.ensemble.MemberTiming;
@@ -128,7 +128,8 @@ class MemberSetupTests {
 	}
 
 	private void startThree(@Nullable MemberTls tls) throws InterruptedException {
-		List<String> members = Stream.generate(() -> "127.0.0.1:%d:%d;127.0.0.1:%d".formatted(port(), port(), port()))
+		List<String> members = Stream.generate(
+				() -> "127.0.0.1:%d:%d;127.0.0.1:%d".formatted(FreePorts.next(), FreePorts.next(), FreePorts.next()))
 			.limit(3)
 			.toList();
 		List<EmbeddedMember> running = IntStream.rangeClosed(1, 3)
@@ -148,10 +149,6 @@ class MemberSetupTests {
 		EmbeddedProperties properties = new EmbeddedProperties(2181, this.data.resolve("member-" + member), members,
 				member, Mode.REQUIRED, false, Duration.ofSeconds(20));
 		return new MemberSetup(properties, access, false).toConfig();
-	}
-
-	private static int port() {
-		return FreePort.next();
 	}
 
 }

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.concurrent.ConcurrentHashMap;
 
 import io.roster.ensemble.EmbeddedMember;
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.MemberConfig;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -34,7 +34,7 @@ class StoredContainersTests {
 	@Test
 	void aContainerThatNeverHadAChildStays() throws Exception {
 		storeOldContainer("/kept");
-		MemberConfig config = MemberConfig.standalone(this.data, FreePort.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		System.setProperty(INTERVAL, "50");
 		try (EmbeddedMember member = new EmbeddedMember(config);
 				CuratorFramework client = CuratorFrameworkFactory.newClient(config.client().toString(),

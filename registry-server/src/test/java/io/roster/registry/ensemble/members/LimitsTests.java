@@ -10,7 +10,7 @@ import java.util.Deque;
 import java.util.List;
 
 import io.roster.coordination.Coordination;
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.MemberConfig;
 import io.roster.ensemble.MemberProcess;
 import io.roster.registry.ApiClient;
@@ -37,7 +37,7 @@ class LimitsTests {
 
 	private static final String LIMITS = "/api/v1/ensemble/limits";
 
-	private final int port = FreePort.next();
+	private final int port = FreePorts.next();
 
 	private final String address = "127.0.0.1:" + this.port;
 

@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 import io.roster.coordination.znode.Znodes;
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import org.apache.zookeeper.AddWatchMode;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.WatchedEvent;
@@ -140,7 +140,7 @@ class WatchRemovalTests {
 	}
 
 	private Process startServer(boolean old) throws IOException {
-		this.port = FreePort.next();
+		this.port = FreePorts.next();
 		List<String> classPath = new ArrayList<>(
 				List.of(System.getProperty("java.class.path").split(File.pathSeparator)));
 		if (old) {

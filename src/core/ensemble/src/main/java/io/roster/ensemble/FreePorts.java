@@ -7,22 +7,23 @@ import java.nio.channels.FileLock;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.concurrent.ThreadLocalRandom;
 
 import io.roster.ensemble.status.MemberAddress;
 
 /**
- * Reserves loopback ports so that they remain available while their member is stopped.
+ * Reserves loopback ports for servers that cannot bind port 0: a server that is
+ * restarted, or whose address others must know in advance. This class is thread-safe.
  * <p>
  * The ports lie below the system's ephemeral port range. Within that range, an outgoing
- * connection could occupy the port of a stopped member, and a client that connects to a
+ * connection could occupy the port of a stopped server, and a client that connects to a
  * closed port could even connect to itself. JVMs that use this class avoid each other's
  * ports by locking one byte per port in a shared file. The locks are released when the
  * process ends.
  */
-final class FreePorts implements AutoCloseable {
+public final class FreePorts {
 
 	private static final int FIRST = 10_000;
 
@@ -36,7 +37,10 @@ final class FreePorts implements AutoCloseable {
 	 */
 	private static final FileChannel reservations = openReservationFile();
 
-	private final List<FileLock> locks = new ArrayList<>();
+	private static final Map<Integer, FileLock> locksByPort = new HashMap<>();
+
+	private FreePorts() {
+	}
 
 	private static FileChannel openReservationFile() {
 		Path file = Path.of(System.getProperty("java.io.tmpdir"),
@@ -45,17 +49,16 @@ final class FreePorts implements AutoCloseable {
 			return FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
 		}
 		catch (IOException ex) {
-			throw new UncheckedIOException("The ports of members are reserved in " + file + ", which cannot be opened",
-					ex);
+			throw new UncheckedIOException("Ports are reserved in " + file + ", which cannot be opened", ex);
 		}
 	}
 
 	/**
-	 * Reserves a random free port until {@link #close} is called.
+	 * Reserves a random free port until this JVM ends.
 	 * @return a loopback port that is not in use
 	 * @throws IllegalStateException if no port is found in {@link #TRIES} attempts
 	 */
-	int next() {
+	public static synchronized int next() {
 		for (int tries = 0; tries < TRIES; tries++) {
 			int port = ThreadLocalRandom.current().nextInt(FIRST, LAST);
 			if (tryReserve(port)) {
@@ -66,14 +69,14 @@ final class FreePorts implements AutoCloseable {
 				+ " found in " + TRIES + " tries");
 	}
 
-	private boolean tryReserve(int port) {
+	private static boolean tryReserve(int port) {
 		try {
 			FileLock lock = reservations.tryLock(port, 1, false);
 			if (lock == null) {
 				return false;
 			}
 			if (PortHolder.isFree(port)) {
-				this.locks.add(lock);
+				locksByPort.put(port, lock);
 				return true;
 			}
 			lock.release();
@@ -88,19 +91,18 @@ final class FreePorts implements AutoCloseable {
 	}
 
 	/**
-	 * Releases all reserved ports. Subsequent calls have no effect.
+	 * Ends the reservation of a port early.
 	 */
-	@Override
-	public void close() {
-		for (FileLock lock : this.locks) {
-			try {
+	static synchronized void release(int port) {
+		FileLock lock = locksByPort.remove(port);
+		try {
+			if (lock != null) {
 				lock.release();
 			}
-			catch (IOException ex) {
-				throw new UncheckedIOException("Could not release a port reservation", ex);
-			}
 		}
-		this.locks.clear();
+		catch (IOException ex) {
+			throw new UncheckedIOException("Could not release the reservation of port " + port, ex);
+		}
 	}
 
 }

@@ -52,7 +52,7 @@ public final class LocalEnsemble implements AutoCloseable {
 
 	private final boolean temporary;
 
-	private final FreePorts ports = new FreePorts();
+	private final List<Integer> ports = new ArrayList<>();
 
 	private final NavigableMap<Integer, EmbeddedMember> members = new TreeMap<>();
 
@@ -148,7 +148,7 @@ public final class LocalEnsemble implements AutoCloseable {
 			Path data = this.directory.resolve("member-" + id);
 			MemberConfig config;
 			if (servers.isEmpty()) {
-				config = MemberConfig.standalone(data, this.ports.next());
+				config = MemberConfig.standalone(data, reservePort());
 			}
 			else {
 				config = MemberConfig.member(id, data, servers);
@@ -172,8 +172,14 @@ public final class LocalEnsemble implements AutoCloseable {
 	}
 
 	private ServerEntry createServerEntry(int id, boolean observer) {
-		return new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.next(), this.ports.next(), observer,
-				new MemberAddress(MemberAddress.LOOPBACK, this.ports.next()));
+		return new ServerEntry(id, MemberAddress.LOOPBACK, reservePort(), reservePort(), observer,
+				new MemberAddress(MemberAddress.LOOPBACK, reservePort()));
+	}
+
+	private int reservePort() {
+		int port = FreePorts.next();
+		this.ports.add(port);
+		return port;
 	}
 
 	/**
@@ -397,7 +403,8 @@ public final class LocalEnsemble implements AutoCloseable {
 	@Override
 	public synchronized void close() {
 		this.members.values().forEach(EmbeddedMember::close);
-		this.ports.close();
+		this.ports.forEach(FreePorts::release);
+		this.ports.clear();
 		if (this.temporary) {
 			deleteRecursively(this.directory);
 		}

@@ -20,7 +20,6 @@ import io.roster.ensemble.status.ServerEntry;
 import org.apache.zookeeper.server.ExitCode;
 import org.apache.zookeeper.util.ServiceUtils;
 import org.assertj.core.api.ThrowableAssertAlternative;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
@@ -37,23 +36,16 @@ class EmbeddedMemberTests {
 
 	private static final long PID = ProcessHandle.current().pid();
 
-	private final FreePorts ports = new FreePorts();
-
 	private final Path data;
 
 	EmbeddedMemberTests(@TempDir Path data) {
 		this.data = data;
 	}
 
-	@AfterEach
-	void givePortsBack() {
-		this.ports.close();
-	}
-
 	/** The metrics of ZooKeeper have the names of all top znodes, such as teams. */
 	@Test
 	void noFourLetterWordRevealsTheNameOfAZnode() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		try (EmbeddedMember member = new EmbeddedMember(config)) {
 			member.start();
 			Clients.write("127.0.0.1:" + config.client().port(), "/team-a", new byte[1]);
@@ -71,7 +63,7 @@ class EmbeddedMemberTests {
 
 	@Test
 	void missingSnapshotsFailTheStartWithTheCause() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		try (EmbeddedMember member = new EmbeddedMember(config)) {
 			member.start();
 			Clients.write("127.0.0.1:" + config.client().port(), "/a", new byte[0]);
@@ -91,7 +83,7 @@ class EmbeddedMemberTests {
 	@Test
 	@Tag("slow")
 	void oldSnapshotsAreDeletedAtTheStartAndNotAllTheTime() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		String address = "127.0.0.1:" + config.client().port();
 		Path old = this.data.resolve("version-2/snapshot.0");
 		// A purge runs beside the start, and might already count the fourth snapshot.
@@ -118,7 +110,7 @@ class EmbeddedMemberTests {
 
 	@Test
 	void startAndCloseMayBeCalledInAnyOrder() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		new EmbeddedMember(config).close();
 		EmbeddedMember member = new EmbeddedMember(config);
 		try (member) {
@@ -140,13 +132,13 @@ class EmbeddedMemberTests {
 
 	@Test
 	void aDirectoryInUseNamesItsUser() {
-		try (EmbeddedMember first = started(MemberConfig.standalone(this.data, this.ports.next()))) {
-			assertFails(MemberConfig.standalone(this.data, this.ports.next()), Reason.DATA_DIRECTORY_IN_USE)
+		try (EmbeddedMember first = started(MemberConfig.standalone(this.data, FreePorts.next()))) {
+			assertFails(MemberConfig.standalone(this.data, FreePorts.next()), Reason.DATA_DIRECTORY_IN_USE)
 				.withMessage("The data directory " + this.data + " is in use by another member in this process (pid "
 						+ PID + "): stop that member, or give this one a dataDir of its own");
 			assertThat(first.isRunning()).isTrue();
 			// The failed attempt must not have dropped the lock.
-			assertFails(MemberConfig.standalone(this.data, this.ports.next()), Reason.DATA_DIRECTORY_IN_USE);
+			assertFails(MemberConfig.standalone(this.data, FreePorts.next()), Reason.DATA_DIRECTORY_IN_USE);
 		}
 	}
 
@@ -175,7 +167,7 @@ class EmbeddedMemberTests {
 
 	@Test
 	void anAddressOfAnotherHostIsNamed() {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		MemberAddress foreign = new MemberAddress("192.0.2.1", config.client().port());
 		assertFails(new MemberConfig(1, foreign, config.storage(), config.timing(), List.of(), Map.of()),
 				Reason.ADDRESS_UNUSABLE)
@@ -195,21 +187,20 @@ class EmbeddedMemberTests {
 	@Test
 	void aDirectoryThatCannotBeMadeIsNamed() throws Exception {
 		Path file = Files.createFile(this.data.resolve("file"));
-		assertFails(MemberConfig.standalone(file.resolve("data"), this.ports.next()),
-				Reason.DATA_DIRECTORY_NOT_WRITABLE)
+		assertFails(MemberConfig.standalone(file.resolve("data"), FreePorts.next()), Reason.DATA_DIRECTORY_NOT_WRITABLE)
 			.withMessageContaining("The data directory " + file.resolve("data") + " cannot be used")
 			.withMessageContaining("name another dataDir");
 	}
 
 	@Test
 	void anInvalidSettingFailsTheStartWithZooKeepersMessage() {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next()).with("electionAlg", "1");
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next()).with("electionAlg", "1");
 		assertFails(config, Reason.REFUSED).withMessageContaining("Invalid electionAlg value");
 	}
 
 	@Test
 	void aStartThatFailedLeavesNothingBehind() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		try (ServerSocket socket = new ServerSocket(config.client().port(), 1, InetAddress.getLoopbackAddress())) {
 			assertThat(socket.isBound()).isTrue();
 			assertFails(config, Reason.PORT_IN_USE);
@@ -221,7 +212,7 @@ class EmbeddedMemberTests {
 
 	@Test
 	void whenZooKeeperWouldEndTheProcessOnlyTheMemberEnds() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.data, this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		try (EmbeddedMember member = started(config)) {
 			ServiceUtils.requestSystemExit(ExitCode.UNEXPECTED_ERROR.getValue());
 			assertThat(member.awaitStop()).isFalse();
@@ -259,8 +250,8 @@ class EmbeddedMemberTests {
 	}
 
 	private ServerEntry server(int id) {
-		return new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.next(), this.ports.next(), false,
-				new MemberAddress(MemberAddress.LOOPBACK, this.ports.next()));
+		return new ServerEntry(id, MemberAddress.LOOPBACK, FreePorts.next(), FreePorts.next(), false,
+				new MemberAddress(MemberAddress.LOOPBACK, FreePorts.next()));
 	}
 
 	private static EmbeddedMember started(MemberConfig config) {

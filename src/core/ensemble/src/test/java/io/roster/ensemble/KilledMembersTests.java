@@ -38,11 +38,9 @@ class KilledMembersTests {
 
 	private static final int OBSERVER = 4;
 
-	private final FreePorts ports = new FreePorts();
-
 	private final List<ServerEntry> servers = IntStream.rangeClosed(1, OBSERVER)
-		.mapToObj((id) -> new ServerEntry(id, MemberAddress.LOOPBACK, this.ports.next(), this.ports.next(),
-				id == OBSERVER, new MemberAddress(MemberAddress.LOOPBACK, this.ports.next())))
+		.mapToObj((id) -> new ServerEntry(id, MemberAddress.LOOPBACK, FreePorts.next(), FreePorts.next(),
+				id == OBSERVER, new MemberAddress(MemberAddress.LOOPBACK, FreePorts.next())))
 		.toList();
 
 	private final Map<Integer, Process> processes = new HashMap<>();
@@ -55,7 +53,6 @@ class KilledMembersTests {
 	@AfterEach
 	void end() {
 		this.processes.keySet().forEach(this::kill);
-		this.ports.close();
 	}
 
 	@Test

@@ -30,8 +30,6 @@ final class Machines implements AutoCloseable {
 
 	private final Path folder;
 
-	private final FreePorts ports = new FreePorts();
-
 	private final List<ServerEntry> servers = new ArrayList<>();
 
 	private final Map<Integer, AutoCloseable> running = new HashMap<>();
@@ -40,7 +38,7 @@ final class Machines implements AutoCloseable {
 		this.folder = folder;
 		for (int id = 1; id <= 3; id++) {
 			this.servers.add(ServerEntry.parse(id,
-					"127.0.0.1:%d:%d;127.0.0.1:%d".formatted(this.ports.next(), this.ports.next(), this.ports.next())));
+					"127.0.0.1:%d:%d;127.0.0.1:%d".formatted(FreePorts.next(), FreePorts.next(), FreePorts.next())));
 		}
 	}
 
@@ -76,7 +74,7 @@ final class Machines implements AutoCloseable {
 
 	/** Starts a machine as the only member, under the given name, as the server does. */
 	void startAloneAs(int id, String host) {
-		ServerEntry self = new ServerEntry(1, host, this.ports.next(), this.ports.next(), false, client(id));
+		ServerEntry self = new ServerEntry(1, host, FreePorts.next(), FreePorts.next(), false, client(id));
 		start(id,
 				MemberConfig.member(1, dataDir(id), List.of(self))
 					.withTiming(LocalEnsemble.FAST)
@@ -157,7 +155,6 @@ final class Machines implements AutoCloseable {
 		for (int id : List.copyOf(this.running.keySet())) {
 			stop(id);
 		}
-		this.ports.close();
 	}
 
 }

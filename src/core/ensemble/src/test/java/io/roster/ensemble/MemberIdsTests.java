@@ -30,32 +30,30 @@ class MemberIdsTests {
 
 	@Test
 	void membersAreShownWhateverTheirIdsAre(@TempDir Path data) throws Exception {
-		try (FreePorts ports = new FreePorts()) {
-			List<ServerEntry> servers = Stream.of(0, 7, 300).map((id) -> server(id, ports)).toList();
-			List<EmbeddedMember> members = servers.stream()
-				.map((server) -> MemberConfig.member(server.id(), data.resolve("member-" + server.id()), servers))
-				.map((config) -> new EmbeddedMember(config.withTiming(LocalEnsemble.FAST)))
-				.toList();
-			try {
-				members.forEach(EmbeddedMember::start);
-				for (EmbeddedMember member : members) {
-					member.awaitQuorum(Duration.ofSeconds(30));
-				}
-				EnsembleStatus status = EnsembleStatus.of(members.get(0).config().client().toString(), BOUND);
-				assertThat(status.quorum()).as(status.describe()).isTrue();
-				assertThat(status.voters()).isEqualTo(3);
-				assertThat(status.members()).extracting(MemberStatus::id).containsExactly(0, 7, 300);
-				assertThat(status.leader()).isPresent();
+		List<ServerEntry> servers = Stream.of(0, 7, 300).map(MemberIdsTests::server).toList();
+		List<EmbeddedMember> members = servers.stream()
+			.map((server) -> MemberConfig.member(server.id(), data.resolve("member-" + server.id()), servers))
+			.map((config) -> new EmbeddedMember(config.withTiming(LocalEnsemble.FAST)))
+			.toList();
+		try {
+			members.forEach(EmbeddedMember::start);
+			for (EmbeddedMember member : members) {
+				member.awaitQuorum(Duration.ofSeconds(30));
 			}
-			finally {
-				members.forEach(EmbeddedMember::close);
-			}
+			EnsembleStatus status = EnsembleStatus.of(members.get(0).config().client().toString(), BOUND);
+			assertThat(status.quorum()).as(status.describe()).isTrue();
+			assertThat(status.voters()).isEqualTo(3);
+			assertThat(status.members()).extracting(MemberStatus::id).containsExactly(0, 7, 300);
+			assertThat(status.leader()).isPresent();
+		}
+		finally {
+			members.forEach(EmbeddedMember::close);
 		}
 	}
 
-	private static ServerEntry server(int id, FreePorts ports) {
-		return new ServerEntry(id, MemberAddress.LOOPBACK, ports.next(), ports.next(), false,
-				new MemberAddress(MemberAddress.LOOPBACK, ports.next()));
+	private static ServerEntry server(int id) {
+		return new ServerEntry(id, MemberAddress.LOOPBACK, FreePorts.next(), FreePorts.next(), false,
+				new MemberAddress(MemberAddress.LOOPBACK, FreePorts.next()));
 	}
 
 	/** The address of a host as a number is such an id. */

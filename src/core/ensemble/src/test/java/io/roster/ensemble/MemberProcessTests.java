@@ -42,8 +42,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 @Tag("slow")
 class MemberProcessTests {
 
-	private final FreePorts ports = new FreePorts();
-
 	private final Path folder;
 
 	private @Nullable Process process;
@@ -57,12 +55,11 @@ class MemberProcessTests {
 		if (this.process != null) {
 			assertThat(this.process.destroyForcibly().waitFor(30, TimeUnit.SECONDS)).isTrue();
 		}
-		this.ports.close();
 	}
 
 	@Test
 	void aProcessThatHoldsTheDirectoryAndPortIsNamedAndFreesBothWhenKilled() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next());
 		Process process = launch(config);
 		Clients.write(config.client().toString(), "/kept", new byte[0]);
 		try (EmbeddedMember member = new EmbeddedMember(config)) {
@@ -87,7 +84,7 @@ class MemberProcessTests {
 
 	@Test
 	void aServerThatAllowsNoMoreThanSrvrStillHasAStatus() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next())
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next())
 			.with("4lw.commands.whitelist", "srvr");
 		launch(config);
 		MemberStatus status = EnsembleStatus.of(List.of(config.client()), Duration.ofSeconds(30)).members().get(0);
@@ -101,7 +98,7 @@ class MemberProcessTests {
 	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows has no SIGTERM")
 	void sigtermStopsTheMember() throws Exception {
-		Process process = launch(MemberConfig.standalone(this.folder.resolve("data"), this.ports.next()));
+		Process process = launch(MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next()));
 		process.destroy();
 		assertThat(process.waitFor(30, TimeUnit.SECONDS)).isTrue();
 		assertThat(Files.readString(log())).contains("Member 1 has stopped");
@@ -109,7 +106,7 @@ class MemberProcessTests {
 
 	@Test
 	void aMemberAcceptsLargerMessagesThanAClientWithTheDefaultBuffer() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next());
 		launch(config);
 		ZKClientConfig large = new ZKClientConfig();
 		large.setProperty(ZKConfig.JUTE_MAXBUFFER, String.valueOf(SharedJvm.JUTE_MAXBUFFER));
@@ -128,7 +125,7 @@ class MemberProcessTests {
 
 	@Test
 	void aMemberRestartsAfterTheEndOfASessionWithManyEphemeralZnodes() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next());
 		Process process = launch(config);
 		String address = config.client().toString();
 		// The paths have 10 MB. By default, ZooKeeper reads twice jute.maxbuffer.
@@ -148,7 +145,7 @@ class MemberProcessTests {
 
 	@Test
 	void aQuotaRefusesWritesBelowItsPathAndNoOthers() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next());
 		launch(config);
 		String address = config.client().toString();
 		Clients.write(address, "/red", new byte[0]);
@@ -175,7 +172,7 @@ class MemberProcessTests {
 	/** A new process loads classes, and so starts slowly enough to show each step. */
 	@Test
 	void aClientThatConnectsDuringTheStartIsAnsweredOrDisconnected() throws Exception {
-		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), this.ports.next());
+		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next());
 		run(write(config));
 		Awaitility.await()
 			.atMost(Duration.ofSeconds(60))

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 import org.apache.zookeeper.server.ZooKeeperServer;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,8 +24,6 @@ class PurgeTimerTests {
 
 	private static final int RETAINED = 4;
 
-	private final FreePorts ports = new FreePorts();
-
 	private final MemberStorage storage;
 
 	/** The member does not purge, so that only the timer of the test deletes files. */
@@ -36,15 +33,10 @@ class PurgeTimerTests {
 
 	PurgeTimerTests(@TempDir Path folder) {
 		this.storage = new MemberStorage(folder.resolve("data"), folder.resolve("log"), RETAINED, 1);
-		MemberConfig plain = MemberConfig.standalone(folder, this.ports.next());
+		MemberConfig plain = MemberConfig.standalone(folder, FreePorts.next());
 		this.config = new MemberConfig(plain.id(), plain.client(),
 				new MemberStorage(this.storage.dataDir(), this.storage.dataLogDir(), RETAINED, 0), plain.timing(),
 				plain.servers(), plain.other());
-	}
-
-	@AfterEach
-	void givePortsBack() {
-		this.ports.close();
 	}
 
 	@Test

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.FreePorts;
 import org.jspecify.annotations.Nullable;
 
 /**

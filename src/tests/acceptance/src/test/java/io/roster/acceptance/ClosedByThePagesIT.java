@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TestCertificates;
 import org.apache.zookeeper.ClientCnxnSocketNetty;

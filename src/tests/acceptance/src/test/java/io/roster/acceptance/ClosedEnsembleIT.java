@@ -22,6 +22,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.registration.Registrar;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;

@@ -14,6 +14,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
 import org.awaitility.Awaitility;

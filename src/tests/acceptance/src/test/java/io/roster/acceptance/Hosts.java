@@ -21,8 +21,11 @@ public final class Hosts implements AutoCloseable {
 
 	private static final String PREFIX = "roster-hosts-";
 
+	/** Four test JVMs can run at once. This is one of them, from 0 to 3. */
+	private static final int FORK = (Integer.getInteger("acceptance.fork", 1) - 1) % 4;
+
 	/** From the range for tests of network devices: RFC 2544. */
-	private static final String NETWORK = "198.18." + (ProcessHandle.current().pid() % 64 * 4 + FreePorts.FORK) + ".";
+	private static final String NETWORK = "198.18." + (ProcessHandle.current().pid() % 64 * 4 + FORK) + ".";
 
 	private static final String OWN = PREFIX + ProcessHandle.current().pid() + "-";
 

@@ -3,6 +3,7 @@ package io.roster.acceptance;
 import java.nio.file.Path;
 import java.util.stream.Stream;
 
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
 import org.junit.jupiter.api.AutoClose;

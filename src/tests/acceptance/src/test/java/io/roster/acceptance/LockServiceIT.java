@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;

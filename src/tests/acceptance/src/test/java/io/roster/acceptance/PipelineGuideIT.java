@@ -9,6 +9,7 @@ import java.util.Map;
 
 import io.roster.acceptance.InstalledCommand.Answer;
 import io.roster.acceptance.cluster.PageCommands;
+import io.roster.ensemble.FreePorts;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

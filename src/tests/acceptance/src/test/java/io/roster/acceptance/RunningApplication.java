@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.FreePorts;
 import org.awaitility.Awaitility;
 
 /**

@@ -15,6 +15,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;

@@ -20,6 +20,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;

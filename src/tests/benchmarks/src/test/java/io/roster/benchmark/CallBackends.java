@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 
 import io.grpc.Server;
 import io.grpc.netty.NettyServerBuilder;
-import io.roster.acceptance.FreePorts;
+import io.roster.ensemble.FreePorts;
 import org.awaitility.Awaitility;
 
 /**

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-import io.roster.acceptance.FreePorts;
+import io.roster.ensemble.FreePorts;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 

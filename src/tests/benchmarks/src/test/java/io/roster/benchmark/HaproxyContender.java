@@ -6,7 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-import io.roster.acceptance.FreePorts;
+import io.roster.ensemble.FreePorts;
 
 /**
  * HAProxy, which observes the answers and ejects an instance after some failures in a

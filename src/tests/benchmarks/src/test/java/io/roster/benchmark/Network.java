@@ -14,7 +14,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.locks.LockSupport;
 
-import io.roster.acceptance.FreePorts;
+import io.roster.ensemble.FreePorts;
 
 /**
  * TCP relays on loopback that share one round-trip time. Each chunk's delay counts from

@@ -17,9 +17,9 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.regex.Pattern;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.RunningApplication;
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.FreePorts;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

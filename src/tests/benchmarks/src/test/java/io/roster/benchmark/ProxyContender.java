@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 
-import io.roster.acceptance.FreePorts;
+import io.roster.ensemble.FreePorts;
 import org.jspecify.annotations.Nullable;
 
 /**

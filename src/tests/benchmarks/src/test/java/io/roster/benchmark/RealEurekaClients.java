@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 
 /**
  * Unmodified applications with Eureka's client and the same properties: one calls, and

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
-import io.roster.acceptance.FreePorts;
+import io.roster.ensemble.FreePorts;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 

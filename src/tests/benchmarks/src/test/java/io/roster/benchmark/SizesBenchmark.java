@@ -12,12 +12,12 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.LiveHeap;
 import io.roster.acceptance.RunningApplication;
 import io.roster.coordination.Coordination;
 import io.roster.discovery.ReportNode;
+import io.roster.ensemble.FreePorts;
 import org.apache.jute.BinaryOutputArchive;
 import org.apache.zookeeper.server.ZKDatabase;
 import org.apache.zookeeper.server.persistence.FileTxnSnapLog;

@@ -9,11 +9,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.Java;
 import io.roster.acceptance.Repository;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 
 import static org.awaitility.Awaitility.await;
 

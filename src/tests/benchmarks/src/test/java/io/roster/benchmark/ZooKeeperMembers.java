@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Java;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.MemberConfig;
 import io.roster.ensemble.MemberProcess;
 import io.roster.ensemble.status.EnsembleStatus;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.FileSystemUtils;
@@ -39,7 +39,7 @@ public final class Database implements AutoCloseable {
 	private final @Nullable Process server;
 
 	public Database(Product product) throws IOException {
-		int port = FreePort.next();
+		int port = FreePorts.next();
 		Files.setPosixFilePermissions(this.folder, PosixFilePermissions.fromString("rwxrwxrwx"));
 		this.url = product.url.formatted(port);
 		this.server = switch (product) {

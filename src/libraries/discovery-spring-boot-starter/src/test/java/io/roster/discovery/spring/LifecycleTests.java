@@ -14,7 +14,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.registration.Registrar;
-import io.roster.ensemble.FreePort;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.catalina.Context;
 import org.apache.catalina.Lifecycle;
@@ -144,7 +144,7 @@ class LifecycleTests {
 	/** The parent context registers first, because it starts before its child exists. */
 	@Test
 	void aChildContextWithTheWebServerAtTheInstancePortServesTheApplication() {
-		int port = FreePort.next();
+		int port = FreePorts.next();
 		assertChildServesTheApplication("family-at-port", port,
 				"spring.cloud.zookeeper.discovery.instance-port=" + port, "roster.discovery.health.enabled=false");
 	}
@@ -177,7 +177,7 @@ class LifecycleTests {
 
 	@Test
 	void anApplicationLeavesWhenTheChildContextWithItsWebServerCloses() {
-		int port = FreePort.next();
+		int port = FreePorts.next();
 		try (ConfigurableApplicationContext parent = grpc("orphan")
 			.properties("spring.cloud.zookeeper.discovery.instance-port=" + port)
 			.run()) {

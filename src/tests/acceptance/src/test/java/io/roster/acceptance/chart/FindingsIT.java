@@ -11,13 +11,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.DoublePredicate;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.chart.FindingsPage.Row;
 import io.roster.acceptance.console.CallScene;
 import io.roster.acceptance.console.DemoLocks;
 import io.roster.discovery.report.ReportOnConfig.Note;
+import io.roster.ensemble.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer.OrderAnnotation;

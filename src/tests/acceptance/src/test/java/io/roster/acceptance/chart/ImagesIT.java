@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;

@@ -16,7 +16,6 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 import com.sun.net.httpserver.HttpServer;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.application.TestApplication;
@@ -25,6 +24,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.registration.Registrar;
+import io.roster.ensemble.FreePorts;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;

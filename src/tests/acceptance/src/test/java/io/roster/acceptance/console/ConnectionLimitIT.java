@@ -5,10 +5,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.RunningApplication;
 import io.roster.coordination.Coordination;
 import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.MemberConfig;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;

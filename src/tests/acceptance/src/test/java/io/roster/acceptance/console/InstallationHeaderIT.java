@@ -2,8 +2,8 @@ package io.roster.acceptance.console;
 
 import java.nio.file.Path;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;

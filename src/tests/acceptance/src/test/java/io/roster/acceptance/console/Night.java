@@ -17,11 +17,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import io.roster.acceptance.ApiKeys;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.Repository;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.RunningDemo;
+import io.roster.ensemble.FreePorts;
 import org.awaitility.Awaitility;
 
 import org.springframework.util.FileSystemUtils;

@@ -3,9 +3,9 @@ package io.roster.acceptance.console;
 import java.nio.file.Path;
 
 import com.microsoft.playwright.assertions.PlaywrightAssertions;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.InstalledCommand;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

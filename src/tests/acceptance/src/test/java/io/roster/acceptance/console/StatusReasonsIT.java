@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Locator;
 import com.sun.net.httpserver.HttpServer;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
 import org.apache.curator.retry.RetryOneTime;

@@ -8,9 +8,9 @@ import java.time.Duration;
 import java.util.stream.Stream;
 
 import io.roster.acceptance.ApiKeys;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TestCertificates;
 import org.awaitility.Awaitility;

@@ -7,9 +7,9 @@ import java.util.function.BiConsumer;
 import java.util.regex.Pattern;
 
 import com.microsoft.playwright.Locator;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.EmbeddedMember;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.MemberConfig;
 import org.junit.jupiter.api.Tag;

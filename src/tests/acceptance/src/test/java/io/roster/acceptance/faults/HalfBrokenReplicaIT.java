@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 import com.sun.net.httpserver.HttpServer;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Host;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.InstalledCommand;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;

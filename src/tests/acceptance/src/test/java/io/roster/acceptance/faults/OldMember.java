@@ -12,9 +12,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Java;
 import io.roster.acceptance.Repository;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
 import org.awaitility.Awaitility;

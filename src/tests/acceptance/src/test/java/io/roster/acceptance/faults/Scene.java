@@ -8,10 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.application.Outcomes;
 import io.roster.acceptance.application.TestApplication;
+import io.roster.ensemble.FreePorts;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

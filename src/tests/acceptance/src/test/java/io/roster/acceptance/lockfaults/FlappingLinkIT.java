@@ -4,11 +4,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.UUID;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Host;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.InstalledCommand;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

@@ -7,9 +7,9 @@ import java.time.Duration;
 import java.util.List;
 
 import io.roster.acceptance.Command;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Host;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 
 /**
  * A replica of the lock service in a process of its own, and its links to the members.

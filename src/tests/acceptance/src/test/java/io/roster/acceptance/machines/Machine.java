@@ -10,10 +10,10 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 
 import io.roster.acceptance.ApiKeys;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Host;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.MemberStatus;

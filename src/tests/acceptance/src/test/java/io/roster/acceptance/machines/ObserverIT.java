@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Java;
 import io.roster.acceptance.Repository;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
 import io.roster.ensemble.status.MemberStatus.Role;

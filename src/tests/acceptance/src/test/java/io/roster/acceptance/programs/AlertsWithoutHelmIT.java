@@ -17,11 +17,11 @@ import java.util.stream.Stream;
 
 import com.sun.net.httpserver.HttpServer;
 import io.roster.acceptance.ApiKeys;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.Repository;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.cluster.PageCommands;
+import io.roster.ensemble.FreePorts;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;

@@ -12,9 +12,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 import io.roster.acceptance.ApiKeys;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;

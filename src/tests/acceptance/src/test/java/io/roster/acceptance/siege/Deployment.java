@@ -15,9 +15,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 import io.roster.acceptance.ApiKeys;
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Repository;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.openapi.NullTypes;
 

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.UUID;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
+import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.RefusingPort;
 
 /**

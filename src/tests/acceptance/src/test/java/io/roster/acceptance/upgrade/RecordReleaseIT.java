@@ -11,10 +11,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-import io.roster.acceptance.FreePorts;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.chart.ChartLines;
+import io.roster.ensemble.FreePorts;
 import io.roster.http.openapi.OpenApiLines;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
