@@ -3,6 +3,7 @@ spring:
   main.banner-mode: "off"
   # Matching the aspects of Resilience4j against all beans would slow down each start.
   aop.auto: false
+  cloud.zookeeper.session-timeout: 60s
   cloud.zookeeper.discovery:
     instance-host: 127.0.0.1
     instance-id: store

@@ -35,6 +35,11 @@ final class Replica implements AutoCloseable {
 
 	private static final JsonMapper JSON = JsonMapper.builder().build();
 
+	static {
+		// The default of 10 s is too short for a busy machine.
+		Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
+	}
+
 	private final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 
 	private final ConfigurableApplicationContext context;

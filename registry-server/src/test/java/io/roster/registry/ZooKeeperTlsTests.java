@@ -4,6 +4,7 @@ import java.nio.file.Path;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.ClientCnxnSocketNetty;
 import org.apache.zookeeper.Watcher.Event.KeeperState;
@@ -27,11 +28,12 @@ class ZooKeeperTlsTests {
 		config.setProperty(ZKClientConfig.ZOOKEEPER_CLIENT_CNXN_SOCKET, ClientCnxnSocketNetty.class.getName());
 		CountDownLatch connected = new CountDownLatch(1);
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1, this.folder, LocalEnsemble.FAST);
-				ZooKeeper client = new ZooKeeper(ensemble.connectString(), 10_000, (event) -> {
-					if (event.getState() == KeeperState.SyncConnected) {
-						connected.countDown();
-					}
-				}, config)) {
+				ZooKeeper client = new ZooKeeper(ensemble.connectString(), (int) Clients.SESSION.toMillis(),
+						(event) -> {
+							if (event.getState() == KeeperState.SyncConnected) {
+								connected.countDown();
+							}
+						}, config)) {
 			assertThat(connected.await(30, TimeUnit.SECONDS)).as("connected: %s", client).isTrue();
 		}
 	}

@@ -16,6 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.Claim;
@@ -330,7 +331,7 @@ class ScheduledTasksTests {
 	private final class Replica {
 
 		private final Coordination coordination = Coordination
-			.connect(ScheduledTasksTests.this.ensemble.connectString(), Duration.ofSeconds(20));
+			.connect(ScheduledTasksTests.this.ensemble.connectString(), Clients.SESSION);
 
 		private final ZooKeeperLocks locks = ZooKeeperLocks.create(this.coordination, LockOptions.defaults());
 

@@ -1,11 +1,11 @@
 package io.roster.registry.access.review;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.registry.access.acl.AclProperties;
 import org.junit.jupiter.api.Test;
@@ -41,7 +41,7 @@ class SettingsReviewTests {
 	@Test
 	void zooKeeperWithoutUsersIsAWarningOnANetworkOnly() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
-				Coordination open = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10))) {
+				Coordination open = Coordination.connect(ensemble.connectString(), Clients.SESSION)) {
 			for (String local : List.of("roster.embedded.members=",
 					CONNECT + "localhost:2181,[::1]:2181,127.0.0.2/a")) {
 				assertThat(findings(open, local)).as(local).isEqualTo("note zookeeper-open");

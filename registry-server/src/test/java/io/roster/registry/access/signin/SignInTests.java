@@ -97,8 +97,9 @@ class SignInTests {
 			HttpResponse<String> ann = signIn(api, "ann", List.of("platform-team"));
 			assertThat(ann.statusCode()).as(ann.body()).isEqualTo(200);
 			assertThat(caller(api, ApiClient.json(ann).get("token").asString()).body()).contains("ann", "operator");
-			await().untilAsserted(
-					() -> assertThat(lines()).anyMatch((line) -> line.contains("sign-in by ann (operator)")));
+			await().atMost(Duration.ofMinutes(1))
+				.untilAsserted(
+						() -> assertThat(lines()).anyMatch((line) -> line.contains("sign-in by ann (operator)")));
 			assertThat(caller(api, this.idToken).statusCode()).isEqualTo(401);
 			assertThat(caller(api, sign(Map.of("sub", "billing", "groups", "platform-team"))).statusCode())
 				.isEqualTo(200);
@@ -164,7 +165,7 @@ class SignInTests {
 			String other = ApiClient.json(signIn(one, "ann", "readers")).get("token").asString();
 			assertThat(signOut(one, token).statusCode()).isEqualTo(204);
 			assertThat(caller(one, token).statusCode()).isEqualTo(401);
-			await().until(() -> caller(two, token).statusCode() == 401);
+			await().atMost(Duration.ofMinutes(1)).until(() -> caller(two, token).statusCode() == 401);
 			assertThat(renew(two, session).body()).contains("The session has ended");
 			assertThat(caller(two, other).statusCode()).isEqualTo(200);
 

@@ -14,6 +14,7 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.DigestCredentials;
 import io.roster.coordination.ZnodeAccess;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import io.roster.registry.ApiClient;
@@ -75,7 +76,7 @@ class TeamsTests {
 	@Test
 	void aRemovalThatStallsLeavesANewTeamOfTheSameNameAlone() throws Exception {
 		TcpProxy proxy = closedLater(new TcpProxy(this.ensemble.connectString()));
-		ApiClient stalling = client(server(proxy.connectString(), this.own));
+		ApiClient stalling = client(server(proxy.connectString(), this.own, Duration.ofSeconds(10)));
 		CuratorFramework roster = connect(this.own);
 		DigestCredentials old = servers(add());
 		CuratorFramework writer = connect(old);
@@ -263,9 +264,15 @@ class TeamsTests {
 
 	private ConfigurableApplicationContext server(String connectString, DigestCredentials user, String... more)
 			throws Exception {
+		return server(connectString, user, Clients.SESSION, more);
+	}
+
+	private ConfigurableApplicationContext server(String connectString, DigestCredentials user, Duration session,
+			String... more) throws Exception {
 		List<String> arguments = new ArrayList<>(List.of("--server.port=0",
 				"--spring.cloud.zookeeper.connect-string=" + connectString,
-				"--roster.zookeeper.username=" + user.username(), "--roster.zookeeper.password=" + user.password()));
+				"--spring.cloud.zookeeper.session-timeout=" + session, "--roster.zookeeper.username=" + user.username(),
+				"--roster.zookeeper.password=" + user.password()));
 		List.of(more).forEach((property) -> arguments.add("--roster.zookeeper." + property));
 		ConfigurableApplicationContext server = closedLater(
 				new SpringApplicationBuilder(RegistryServerApplication.class).run(arguments.toArray(String[]::new)));

@@ -19,6 +19,7 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.Layout;
 import io.roster.discovery.directory.Directory;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.instances.catalog.ServiceCache;
@@ -47,8 +48,7 @@ class ConsulCostTests {
 
 	private static final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
-	private static final Coordination coordination = Coordination.connect(ensemble.connectString(),
-			Duration.ofSeconds(10));
+	private static final Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 

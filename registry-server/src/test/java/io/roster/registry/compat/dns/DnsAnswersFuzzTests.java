@@ -9,6 +9,7 @@ import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.directory.Directory;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -23,8 +24,7 @@ class DnsAnswersFuzzTests {
 
 	private static final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
-	private static final Coordination coordination = Coordination.connect(ensemble.connectString(),
-			Duration.ofSeconds(10));
+	private static final Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 
 	private static final Directory directory = Directory
 		.over(coordination.mirror("/servers", MirrorOptions.withData()));

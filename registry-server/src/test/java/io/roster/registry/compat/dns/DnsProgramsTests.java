@@ -24,6 +24,7 @@ import io.roster.coordination.MirrorOptions;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.directory.Directory;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.CreateMode;
@@ -55,8 +56,7 @@ class DnsProgramsTests {
 
 	private static final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
-	private static final Coordination coordination = Coordination.connect(ensemble.connectString(),
-			Duration.ofSeconds(10));
+	private static final Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 
 	private static final Directory directory = Directory
 		.over(coordination.mirror("/servers", MirrorOptions.withData()));

@@ -17,6 +17,7 @@ import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.DirectoryOptions;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -45,8 +46,7 @@ class DnsTargetsTests {
 
 	private static final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
-	private static final Coordination coordination = Coordination.connect(ensemble.connectString(),
-			Duration.ofSeconds(10));
+	private static final Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 
 	private static final Directory directory = Directory.over(coordination.mirror("/servers", MirrorOptions.withData()),
 			DirectoryOptions.defaults()

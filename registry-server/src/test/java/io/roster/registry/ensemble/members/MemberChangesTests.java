@@ -7,6 +7,7 @@ import java.util.stream.IntStream;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.status.EnsembleStatus;
 import io.roster.ensemble.status.MemberAddress;
@@ -38,7 +39,7 @@ class MemberChangesTests {
 	@BeforeEach
 	void connect() throws Exception {
 		this.ensemble = LocalEnsemble.start(1);
-		this.coordination = Coordination.connect(this.ensemble.connectString(), Duration.ofSeconds(10));
+		this.coordination = Coordination.connect(this.ensemble.connectString(), Clients.SESSION);
 		this.coordination.awaitConnected(BOUND);
 		this.seen = new MemberChanges(mirror(), new JsonMapper());
 		this.others = new MemberChanges(mirror(), new JsonMapper());

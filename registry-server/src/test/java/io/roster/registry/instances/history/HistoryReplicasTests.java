@@ -17,6 +17,7 @@ import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.discovery.InstanceParser;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.Loggers;
 import org.apache.zookeeper.CreateMode;
@@ -43,7 +44,9 @@ class HistoryReplicasTests {
 
 	private LocalEnsemble ensemble = LocalEnsemble.start(1);
 
-	private Coordination program = Coordination.connect(this.ensemble.connectString(), Duration.ofSeconds(10));
+	private Duration session = Clients.SESSION;
+
+	private Coordination program = Coordination.connect(this.ensemble.connectString(), this.session);
 
 	@BeforeEach
 	void connect() throws Exception {
@@ -223,6 +226,11 @@ class HistoryReplicasTests {
 
 	@Test
 	void anEnsembleThatHasLostItsDataHasLostItsHistoryToo() throws Exception {
+		// After a data loss, a client is refused until its session ends.
+		this.session = Duration.ofSeconds(10);
+		this.program.close();
+		this.program = Coordination.connect(this.ensemble.connectString(), this.session);
+		connect();
 		try (Replica one = new Replica(1000); Replica two = new Replica(1000)) {
 			List<String> before = new ArrayList<>();
 			for (int i = 0; i < 20; i++) {
@@ -266,7 +274,7 @@ class HistoryReplicasTests {
 	private final class Replica implements AutoCloseable {
 
 		private final Coordination coordination = Coordination
-			.connect(HistoryReplicasTests.this.ensemble.connectString(), Duration.ofSeconds(10));
+			.connect(HistoryReplicasTests.this.ensemble.connectString(), HistoryReplicasTests.this.session);
 
 		private final InstanceHistory history;
 

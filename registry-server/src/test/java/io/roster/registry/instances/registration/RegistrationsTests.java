@@ -20,6 +20,7 @@ import io.roster.discovery.InstanceEdit;
 import io.roster.discovery.InstanceEditor;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceStatus;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
 import io.roster.http.problem.InvalidRequestException;
@@ -160,7 +161,7 @@ class RegistrationsTests {
 	void anOperatorsStatusIsRefusedUntilTheRecordsAreRead() throws Exception {
 		register(one, key("unread"), said("unread", InstanceStatus.OUT_OF_SERVICE, Map.of()));
 		Instance instance = only("unread");
-		try (Coordination unreachable = Coordination.connect(RefusingPort.address(), Duration.ofSeconds(10));
+		try (Coordination unreachable = Coordination.connect(RefusingPort.address(), Clients.SESSION);
 				Mirror unread = unreachable.mirror(RegistrationRecord.ROOT, MirrorOptions.withData());
 				ClientStates states = new ClientStates(unread)) {
 			assertThatThrownBy(() -> states.keepsOperatorEdits(instance)).isInstanceOf(ProblemException.class)

@@ -16,6 +16,7 @@ import io.roster.coordination.znode.Znodes;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.directory.Directory;
+import io.roster.ensemble.Clients;
 import io.roster.registry.instances.model.ClientRegistration;
 import io.roster.registry.instances.model.HealthCheck;
 import org.apache.zookeeper.data.Stat;
@@ -57,7 +58,7 @@ public final class Replica implements AutoCloseable {
 
 	Replica(String connectString, LongSupplier ticker, RegistrationProperties properties, DataSize heap)
 			throws Exception {
-		this.coordination = Coordination.connect(connectString, Duration.ofSeconds(10));
+		this.coordination = Coordination.connect(connectString, Clients.SESSION);
 		// A path at the end of the connect string is created in the background.
 		await().atMost(Duration.ofSeconds(30))
 			.until(() -> this.coordination.client().checkExists().forPath("/") != null);

@@ -1,9 +1,9 @@
 package io.roster.registry.instances.replicas;
 
-import java.time.Duration;
 import java.util.UUID;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.Clients;
 import org.apache.zookeeper.CreateMode;
 
 /** A replica that takes part in the division of the work, with a session of its own. */
@@ -14,7 +14,7 @@ public final class JoinedReplica implements AutoCloseable {
 	public final ReplicaMembership replicas;
 
 	public JoinedReplica(String connectString) {
-		this.coordination = Coordination.connect(connectString, Duration.ofSeconds(10));
+		this.coordination = Coordination.connect(connectString, Clients.SESSION);
 		this.replicas = new ReplicaMembership(this.coordination);
 	}
 

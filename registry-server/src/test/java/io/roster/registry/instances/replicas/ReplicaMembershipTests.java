@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.registry.instances.replicas.WorkShares.CheckDuty;
 import org.apache.curator.framework.CuratorFramework;
@@ -31,7 +32,7 @@ class ReplicaMembershipTests {
 	@Tag("slow")
 	void aReplicaJoinsOnceItMayCreateItsZnode() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
-				Coordination one = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+				Coordination one = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 				ReplicaMembership replicas = new ReplicaMembership(one)) {
 			await().atMost(BOUND).until(() -> decides(replicas, "any"));
 			replicas.offer(List.of("task"));
@@ -49,8 +50,8 @@ class ReplicaMembershipTests {
 	@Test
 	void replicasDivideTheChecksAndTakeOverFromAStoppedReplica() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
-				Coordination one = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
-				Coordination other = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10))) {
+				Coordination one = Coordination.connect(ensemble.connectString(), Clients.SESSION);
+				Coordination other = Coordination.connect(ensemble.connectString(), Clients.SESSION)) {
 			try (ReplicaMembership first = new ReplicaMembership(one);
 					ReplicaMembership second = new ReplicaMembership(other)) {
 				await().atMost(BOUND)

@@ -14,6 +14,7 @@ import io.roster.coordination.acl.AclKeeper;
 import io.roster.coordination.acl.AclKeeper.Summary;
 import io.roster.coordination.acl.AclPlan;
 import io.roster.coordination.acl.SubtreeRemoval;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
@@ -363,7 +364,7 @@ class ClosedEnsembleTests {
 	}
 
 	private static Coordination connect(ZnodeAccess access) {
-		return Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10), BRISK.withAccess(access));
+		return Coordination.connect(ensemble.connectString(), Clients.SESSION, BRISK.withAccess(access));
 	}
 
 	private static void ensure(Coordination coordination, String path) throws Exception {

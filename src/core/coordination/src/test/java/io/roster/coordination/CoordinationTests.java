@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.TcpProxy;
@@ -38,8 +39,7 @@ class CoordinationTests {
 
 	@Test
 	void closingLeavesASuppliedClientOpen() throws Exception {
-		try (CuratorFramework client = new ObservedHandles(false).client(ensemble.connectString(),
-				Duration.ofSeconds(10))) {
+		try (CuratorFramework client = new ObservedHandles(false).client(ensemble.connectString(), Clients.SESSION)) {
 			Coordination coordination = Coordination.over(client);
 			Mirror mirror = Expect.loaded(coordination.mirror("/alone", MirrorOptions.withData()));
 			coordination.close();
@@ -161,7 +161,7 @@ class CoordinationTests {
 	}
 
 	private static Coordination connect(String connectString) {
-		return Coordination.connect(connectString, Duration.ofSeconds(10));
+		return Coordination.connect(connectString, Clients.SESSION);
 	}
 
 	/**

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 import io.roster.coordination.connection.Elections;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
@@ -21,6 +22,9 @@ class ElectionsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
 
+	/** After a data loss, a client is refused until its session ends. */
+	private static final Duration SHORT_SESSION = Duration.ofSeconds(10);
+
 	private static LocalEnsemble ensemble;
 
 	@BeforeAll
@@ -37,7 +41,7 @@ class ElectionsTests {
 	void theLeaderStopsAndOneElectionIsLoggedForAllMirrors() throws Exception {
 		try (Coordination coordination = connect();
 				CuratorFramework writer = new ObservedHandles(false).client(ensemble.connectString(),
-						Duration.ofSeconds(10))) {
+						Clients.SESSION)) {
 			writer.create().orSetData().forPath("/elections");
 			Mirror written = Expect.loaded(coordination.mirror("/elections", MirrorOptions.withData()));
 			Expect.loaded(coordination.mirror("/silent", MirrorOptions.namesOnly()));
@@ -77,7 +81,7 @@ class ElectionsTests {
 			ensemble.start(leader, false);
 			Expect.within(BOUND, () -> {
 				try (CuratorFramework other = new ObservedHandles(false).client(ensemble.connectString(),
-						Duration.ofSeconds(10))) {
+						Clients.SESSION)) {
 					other.checkExists().forPath("/");
 				}
 			});
@@ -90,7 +94,7 @@ class ElectionsTests {
 	void aRebuiltEnsembleIsLoggedOnceForAllMirrorsAndIsNoElection() throws Exception {
 		try (LocalEnsemble one = LocalEnsemble.start(1);
 				LogLines log = LogLines.of(Coordination.class);
-				Coordination coordination = Coordination.connect(one.connectString(), Duration.ofSeconds(10))) {
+				Coordination coordination = Coordination.connect(one.connectString(), SHORT_SESSION)) {
 			coordination.client().create().creatingParentsIfNeeded().forPath("/a/node");
 			coordination.client().create().creatingParentsIfNeeded().forPath("/b/node");
 			Mirror first = Expect.loaded(coordination.mirror("/a", MirrorOptions.withData()));
@@ -137,7 +141,7 @@ class ElectionsTests {
 	}
 
 	private static Coordination connect() {
-		return Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+		return Coordination.connect(ensemble.connectString(), Clients.SESSION);
 	}
 
 }

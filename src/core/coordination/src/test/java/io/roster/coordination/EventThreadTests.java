@@ -5,6 +5,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -23,7 +24,7 @@ class EventThreadTests {
 		CountDownLatch end = new CountDownLatch(1);
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				LogLines log = LogLines.of(Coordination.class);
-				Coordination coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10),
+				Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION,
 						new CoordinationOptions(this.nanos::get, Duration.ofMillis(200)))) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/servers", MirrorOptions.withData()));
 			mirror.subscribe((event) -> {

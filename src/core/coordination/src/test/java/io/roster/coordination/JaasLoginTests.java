@@ -13,6 +13,7 @@ import javax.security.auth.login.Configuration;
 
 import io.roster.coordination.handle.HandleFactory;
 import io.roster.coordination.handle.KnownAddressFactory;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -185,7 +186,7 @@ class JaasLoginTests {
 	}
 
 	private static Coordination connect(LocalEnsemble ensemble) {
-		return Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+		return Coordination.connect(ensemble.connectString(), Clients.SESSION);
 	}
 
 }

@@ -3,6 +3,7 @@ package io.roster.coordination;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
 import io.roster.ensemble.TcpProxy;
@@ -34,7 +35,7 @@ class MirrorAgeTests {
 	void anIdleMirrorSendsAHeartbeatThatResetsItsAge() throws Exception {
 		ObservedHandles handles = new ObservedHandles(false);
 		CoordinationOptions time = new CoordinationOptions(this.nanos::get, Duration.ofMillis(200));
-		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client, time)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/age", MirrorOptions.withData()));
 			assertThat(mirror.age()).isZero();
@@ -54,13 +55,13 @@ class MirrorAgeTests {
 	void aStalledLinkMakesTheMirrorStaleLongBeforeTheClientNotices() throws Exception {
 		CoordinationOptions time = new CoordinationOptions(System::nanoTime, Duration.ofMillis(100));
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
-				Coordination coordination = Coordination.connect(proxy.connectString(), Duration.ofSeconds(30), time)) {
+				Coordination coordination = Coordination.connect(proxy.connectString(), Clients.SESSION, time)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/stalled", MirrorOptions.withData()));
 			Recorder recorder = new Recorder();
 			mirror.subscribe(recorder);
 			proxy.keepRequests();
 			proxy.keepAnswers();
-			Expect.within(Duration.ofSeconds(10), () -> assertThat(mirror.stale()).isTrue());
+			Expect.soon(() -> assertThat(mirror.stale()).isTrue());
 			assertThat(mirror.age()).isGreaterThan(Duration.ofMillis(300));
 			assertThat(mirror.handle()).isNotNull();
 			proxy.mend();
@@ -73,7 +74,7 @@ class MirrorAgeTests {
 	void aMirrorIsReadAtOnceAlsoWithAClockBelowZero() throws Exception {
 		this.nanos.set(-Duration.ofDays(1).toNanos());
 		CoordinationOptions time = new CoordinationOptions(this.nanos::get, Duration.ofMillis(100));
-		try (Coordination coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10), time)) {
+		try (Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION, time)) {
 			assertThat(Expect.loaded(coordination.mirror("/age", MirrorOptions.withData())).age()).isZero();
 		}
 	}
@@ -81,7 +82,7 @@ class MirrorAgeTests {
 	@Test
 	void aMirrorThatNeverConnectedAgesFromItsCreation() {
 		CoordinationOptions time = new CoordinationOptions(this.nanos::get, Duration.ofMillis(100));
-		try (Coordination coordination = Coordination.connect(RefusingPort.address(), Duration.ofSeconds(10), time)) {
+		try (Coordination coordination = Coordination.connect(RefusingPort.address(), Clients.SESSION, time)) {
 			Mirror mirror = coordination.mirror("/age", MirrorOptions.withData());
 			this.nanos.addAndGet(Duration.ofSeconds(7).toNanos());
 			assertThat(mirror.age()).isEqualTo(Duration.ofSeconds(7));

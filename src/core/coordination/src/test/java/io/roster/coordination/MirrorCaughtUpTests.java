@@ -1,7 +1,6 @@
 package io.roster.coordination;
 
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -49,7 +49,7 @@ class MirrorCaughtUpTests {
 		Queue<String> failures = new ConcurrentLinkedQueue<>();
 		Map<String, byte[]> told = new ConcurrentHashMap<>();
 		CountDownLatch writes = new CountDownLatch(WRITES);
-		try (Coordination coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10))) {
+		try (Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION)) {
 			coordination.ensurePath("/written").get(30, TimeUnit.SECONDS);
 			Mirror mirror = Expect.loaded(coordination.mirror("/written", MirrorOptions.withData()));
 			mirror.subscribe((event) -> event.changes().forEach((change) -> {
@@ -87,7 +87,7 @@ class MirrorCaughtUpTests {
 	@Tag("slow")
 	void caughtUpCompletesWhileTheConnectionIsLost() throws Exception {
 		try (LocalEnsemble lost = LocalEnsemble.start(1);
-				Coordination coordination = Coordination.connect(lost.connectString(), Duration.ofSeconds(10))) {
+				Coordination coordination = Coordination.connect(lost.connectString(), Clients.SESSION)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/", MirrorOptions.withData()));
 			mirror.caughtUp().get(30, TimeUnit.SECONDS);
 			lost.stop(1);

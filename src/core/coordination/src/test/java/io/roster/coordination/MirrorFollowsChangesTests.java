@@ -8,6 +8,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
 import org.apache.curator.framework.CuratorFramework;
@@ -41,9 +42,9 @@ class MirrorFollowsChangesTests {
 	@BeforeAll
 	static void start() throws Exception {
 		ensemble = LocalEnsemble.start(1);
-		coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+		coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 		assertThat(coordination.awaitConnected(Duration.ofSeconds(30))).isTrue();
-		writer = new ObservedHandles(false).client(ensemble.connectString(), Duration.ofSeconds(10));
+		writer = new ObservedHandles(false).client(ensemble.connectString(), Clients.SESSION);
 	}
 
 	@AfterAll
@@ -235,7 +236,7 @@ class MirrorFollowsChangesTests {
 
 	@Test
 	void closingAMirrorFailsItsPendingFirstSnapshot() {
-		try (Coordination nowhere = Coordination.connect(RefusingPort.address(), Duration.ofSeconds(10))) {
+		try (Coordination nowhere = Coordination.connect(RefusingPort.address(), Clients.SESSION)) {
 			Mirror mirror = nowhere.mirror("/a", MirrorOptions.withData());
 			CompletableFuture<Snapshot> first = mirror.firstSnapshot();
 			assertThat(mirror.snapshot().loaded()).isFalse();

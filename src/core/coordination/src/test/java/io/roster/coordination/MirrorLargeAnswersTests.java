@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 import io.roster.coordination.read.ReadBatches;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -44,7 +45,7 @@ class MirrorLargeAnswersTests {
 	@BeforeAll
 	static void start() {
 		ensemble = LocalEnsemble.start(1);
-		writer = new ObservedHandles(false).client(ensemble.connectString(), Duration.ofSeconds(10));
+		writer = new ObservedHandles(false).client(ensemble.connectString(), Clients.SESSION);
 	}
 
 	@AfterAll
@@ -82,7 +83,7 @@ class MirrorLargeAnswersTests {
 	void nodesThatGrewDuringAnOutageBreakTheConnectionAtMostTwice() throws Exception {
 		createWithData("/grown", 100, 20_000);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
-				Coordination coordination = Coordination.connect(proxy.connectString(), Duration.ofSeconds(10))) {
+				Coordination coordination = Coordination.connect(proxy.connectString(), Clients.SESSION)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/grown", MirrorOptions.withData()));
 			proxy.cut();
 			Expect.soon(() -> assertThat(coordination.status().connected()).isFalse());
@@ -105,7 +106,7 @@ class MirrorLargeAnswersTests {
 		Expect.createMany(writer, "/outlier", 0, 2_000);
 		writer.create().forPath("/outlier/big", new byte[TOO_LARGE]);
 		ObservedHandles handles = new ObservedHandles(false);
-		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/outlier", MirrorOptions.withData()));
 			assertThat(mirror.snapshot().size()).isEqualTo(2_001);
@@ -121,7 +122,7 @@ class MirrorLargeAnswersTests {
 		writer.create().forPath("/busy/n00000/last");
 		ObservedHandles handles = new ObservedHandles(false);
 		handles.hold("exists /busy/n00000/last");
-		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client)) {
 			Mirror mirror = coordination.mirror("/busy", MirrorOptions.withData());
 			Expect.soon(() -> assertThat(handles.requests()).contains("exists /busy/n00000/last"));
@@ -137,7 +138,7 @@ class MirrorLargeAnswersTests {
 		createWithData("/ordinary", 20, 100);
 		ObservedHandles handles = new ObservedHandles(false);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
-				CuratorFramework client = handles.client(proxy.connectString(), Duration.ofSeconds(10));
+				CuratorFramework client = handles.client(proxy.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/ordinary", MirrorOptions.withData()));
 			handles.hold("getData /ordinary/new");
@@ -154,7 +155,7 @@ class MirrorLargeAnswersTests {
 	void knownLargeNodesAreReadAgainWithoutLosingTheConnection() throws Exception {
 		createWithData("/known", 12, 100_000);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
-				Coordination coordination = Coordination.connect(proxy.connectString(), Duration.ofSeconds(10))) {
+				Coordination coordination = Coordination.connect(proxy.connectString(), Clients.SESSION)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/known", MirrorOptions.withData()));
 			Recorder recorder = new Recorder();
 			mirror.subscribe(recorder);
@@ -283,13 +284,13 @@ class MirrorLargeAnswersTests {
 	}
 
 	private static Coordination connect() {
-		return Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+		return Coordination.connect(ensemble.connectString(), Clients.SESSION);
 	}
 
 	private static CuratorFramework client(ZKClientConfig config) {
 		CuratorFramework client = CuratorFrameworkFactory.builder()
 			.connectString(ensemble.connectString())
-			.sessionTimeoutMs(10_000)
+			.sessionTimeoutMs((int) Clients.SESSION.toMillis())
 			.retryPolicy(new RetryOneTime(100))
 			.ensembleTracker(false)
 			.zkClientConfig(config)

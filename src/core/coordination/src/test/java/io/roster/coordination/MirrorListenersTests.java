@@ -1,6 +1,5 @@
 package io.roster.coordination;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -11,6 +10,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
@@ -36,8 +36,8 @@ class MirrorListenersTests {
 	@BeforeAll
 	static void start() {
 		ensemble = LocalEnsemble.start(1);
-		coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
-		writer = new ObservedHandles(false).client(ensemble.connectString(), Duration.ofSeconds(10));
+		coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
+		writer = new ObservedHandles(false).client(ensemble.connectString(), Clients.SESSION);
 	}
 
 	@AfterAll
@@ -80,7 +80,7 @@ class MirrorListenersTests {
 
 	@Test
 	void anEarlyListenerReceivesTheFirstSnapshotOnce() throws Exception {
-		try (Coordination late = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10))) {
+		try (Coordination late = Coordination.connect(ensemble.connectString(), Clients.SESSION)) {
 			Recorder recorder = new Recorder();
 			Mirror mirror = late.mirror(this.root, MirrorOptions.withData());
 			mirror.subscribe(recorder);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.CreateMode;
@@ -51,7 +52,7 @@ class MirrorOfOwnNodesTests {
 	void connect() throws Exception {
 		// Its session outlives a restart on a busy machine.
 		this.coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(30));
-		this.others = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+		this.others = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 		this.stranger = this.others.client();
 		assertThat(this.others.awaitConnected(Duration.ofSeconds(30))).isTrue();
 	}
@@ -112,7 +113,7 @@ class MirrorOfOwnNodesTests {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		ObservedHandles handles = new ObservedHandles(false);
 		AtomicLong clock = new AtomicLong();
-		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination quiet = Coordination.over(client,
 						new CoordinationOptions(clock::get, Duration.ofMillis(40)))) {
 			String path = client.create().withMode(CreateMode.EPHEMERAL).forPath(this.root + "/n", Expect.bytes("1"));
@@ -133,7 +134,7 @@ class MirrorOfOwnNodesTests {
 	void readsOnlyTheNodesThatAreChangedOrNew() throws Exception {
 		this.others.ensurePath(this.root).get(30, TimeUnit.SECONDS);
 		ObservedHandles handles = new ObservedHandles(false);
-		try (CuratorFramework client = handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination quiet = Coordination.over(client,
 						new CoordinationOptions(() -> 0, Duration.ofMillis(40)))) {
 			for (String name : List.of("a", "b", "c", "d")) {
@@ -197,7 +198,7 @@ class MirrorOfOwnNodesTests {
 	@Tag("slow")
 	void aChrootIsNotPartOfThePaths() throws Exception {
 		this.others.ensurePath("/below" + this.root).get(30, TimeUnit.SECONDS);
-		try (Coordination below = Coordination.connect(ensemble.connectString() + "/below", Duration.ofSeconds(10))) {
+		try (Coordination below = Coordination.connect(ensemble.connectString() + "/below", Clients.SESSION)) {
 			Mirror mirror = Expect.loaded(below.mirror(this.root, MirrorOptions.ownNodes()));
 			below.client().create().withMode(CreateMode.EPHEMERAL).forPath(this.root + "/n");
 			Expect.names(mirror, "n");

@@ -3,6 +3,7 @@ package io.roster.coordination;
 import java.time.Duration;
 import java.util.List;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -37,8 +38,8 @@ class MirrorOfThreeMembersTests {
 		List<Integer> followers = ensemble.memberIds().stream().filter((id) -> id != leader).toList();
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString(leader));
 				CuratorFramework writer = new ObservedHandles(false).client(ensemble.connectString(leader),
-						Duration.ofSeconds(10));
-				Coordination coordination = Coordination.connect(proxy.connectString(), Duration.ofSeconds(10))) {
+						Clients.SESSION);
+				Coordination coordination = Coordination.connect(proxy.connectString(), Clients.SESSION)) {
 			writer.create().forPath("/three");
 			Mirror mirror = Expect.loaded(coordination.mirror("/three", MirrorOptions.withData()));
 			for (int round = 0; round < ROUNDS; round++) {
@@ -61,9 +62,9 @@ class MirrorOfThreeMembersTests {
 
 	@Test
 	void theLeaderStopsAndTheMirrorFollowsTheNextOne() throws Exception {
-		try (Coordination coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+		try (Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 				CuratorFramework writer = new ObservedHandles(false).client(ensemble.connectString(),
-						Duration.ofSeconds(10))) {
+						Clients.SESSION)) {
 			writer.create().forPath("/election");
 			Mirror mirror = Expect.loaded(coordination.mirror("/election", MirrorOptions.withData()));
 			Recorder recorder = new Recorder();

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -47,7 +48,7 @@ class MirrorOnDemandTests {
 	@BeforeAll
 	static void start() {
 		ensemble = LocalEnsemble.start(1);
-		writer = new ObservedHandles(false).client(ensemble.connectString(), Duration.ofSeconds(10));
+		writer = new ObservedHandles(false).client(ensemble.connectString(), Clients.SESSION);
 	}
 
 	@AfterAll
@@ -198,7 +199,7 @@ class MirrorOnDemandTests {
 			writer.create().creatingParentsIfNeeded().forPath(this.root + child, Expect.bytes("1"));
 		}
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
-				CuratorFramework client = this.handles.client(proxy.connectString(), Duration.ofSeconds(10));
+				CuratorFramework client = this.handles.client(proxy.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client)) {
 			Mirror mirror = coordination.mirror(this.root, BY_LETTER);
 			mirror.read("a");
@@ -227,7 +228,7 @@ class MirrorOnDemandTests {
 	void aPartCreatedDuringAFullReadIsNotMistakenForDataLoss() throws Exception {
 		writer.create().creatingParentsIfNeeded().forPath(this.root + "/a/1", Expect.bytes("1"));
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
-				CuratorFramework client = this.handles.client(proxy.connectString(), Duration.ofSeconds(10));
+				CuratorFramework client = this.handles.client(proxy.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client)) {
 			Mirror mirror = Expect.loaded(coordination.mirror(this.root, MirrorOptions.subtreesOnDemand()));
 			mirror.read("a");
@@ -252,7 +253,7 @@ class MirrorOnDemandTests {
 		this.handles = new ObservedHandles(true);
 		writer.create().forPath(this.root);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
-				CuratorFramework client = this.handles.client(proxy.connectString(), Duration.ofSeconds(10));
+				CuratorFramework client = this.handles.client(proxy.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client)) {
 			Mirror mirror = Expect.loaded(coordination.mirror(this.root, BY_LETTER));
 			follow(mirror);
@@ -280,7 +281,7 @@ class MirrorOnDemandTests {
 	}
 
 	private CuratorFramework client() {
-		return this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		return this.handles.client(ensemble.connectString(), Clients.SESSION);
 	}
 
 	private String data(Mirror mirror, String child) {

@@ -1,6 +1,5 @@
 package io.roster.coordination;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
@@ -9,6 +8,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.AsyncCallback;
 import org.apache.zookeeper.CreateMode;
@@ -66,8 +66,8 @@ class MirrorOwnCreatesTests {
 	private void race(int members, String root, int rounds, Writer writer) throws Exception {
 		LocalEnsemble ensemble = (members == 1) ? one : three;
 		CountDownLatch answers = new CountDownLatch(2 * rounds);
-		try (Coordination first = Coordination.connect(ensemble.connectString(1), Duration.ofSeconds(10));
-				Coordination second = Coordination.connect(ensemble.connectString(members), Duration.ofSeconds(10))) {
+		try (Coordination first = Coordination.connect(ensemble.connectString(1), Clients.SESSION);
+				Coordination second = Coordination.connect(ensemble.connectString(members), Clients.SESSION)) {
 			first.ensurePath(root).get(30, TimeUnit.SECONDS);
 			Mirror one = Expect.loaded(first.mirror(root, MirrorOptions.namesOnly()));
 			Mirror other = Expect.loaded(second.mirror(root, MirrorOptions.namesOnly()));

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
@@ -30,7 +31,7 @@ class MirrorReadCostTests {
 	@BeforeAll
 	static void start() throws Exception {
 		ensemble = LocalEnsemble.start(1);
-		writer = new ObservedHandles(false).client(ensemble.connectString(), Duration.ofSeconds(10));
+		writer = new ObservedHandles(false).client(ensemble.connectString(), Clients.SESSION);
 		writer.create().forPath("/many");
 		Expect.createMany(writer, "/many", 0, NODES);
 	}
@@ -43,7 +44,7 @@ class MirrorReadCostTests {
 
 	@Test
 	void oneChangeAmongThousandsCostsOneReadAndADeletionNone() throws Exception {
-		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client, SILENT)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.withData()));
 			List<String> requests = this.handles.requests();
@@ -65,7 +66,7 @@ class MirrorReadCostTests {
 
 	@Test
 	void allWritesDuringAReadCostOneFurtherRead() throws Exception {
-		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client, SILENT)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.withData()));
 			this.handles.requests().clear();
@@ -87,7 +88,7 @@ class MirrorReadCostTests {
 
 	@Test
 	void aDeletionDoesNotWaitForAReadOfTheSameNode() throws Exception {
-		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client, SILENT)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.withData()));
 			writer.create().forPath("/many/z", Expect.bytes("1"));
@@ -109,7 +110,7 @@ class MirrorReadCostTests {
 
 	@Test
 	void aWrittenNodeIsNotReadIfItsDeletionHasAlreadyArrived() throws Exception {
-		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client, SILENT)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.withData()));
 			writer.create().forPath("/many/w", Expect.bytes("1"));
@@ -140,7 +141,7 @@ class MirrorReadCostTests {
 
 	@Test
 	void aMirrorOfNamesReadsNothingForAnyChange() throws Exception {
-		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client, SILENT)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.namesOnly()));
 			Recorder recorder = new Recorder();
@@ -156,7 +157,7 @@ class MirrorReadCostTests {
 
 	@Test
 	void theFirstSnapshotIsReadInBatches() throws Exception {
-		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		try (CuratorFramework client = this.handles.client(ensemble.connectString(), Clients.SESSION);
 				Coordination coordination = Coordination.over(client, SILENT)) {
 			Mirror mirror = Expect.loaded(coordination.mirror("/many", MirrorOptions.withData()));
 			assertThat(mirror.snapshot().size()).isEqualTo(NODES);

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -23,7 +24,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 @Execution(ExecutionMode.CONCURRENT)
 class MirrorReconnectTests {
 
-	private static final Duration SESSION = Duration.ofSeconds(10);
+	/** After a data loss, a client is refused until its session ends. */
+	private static final Duration SHORT_SESSION = Duration.ofSeconds(10);
 
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
 
@@ -42,9 +44,7 @@ class MirrorReconnectTests {
 	@BeforeEach
 	void start() throws Exception {
 		this.proxy = new TcpProxy(this.ensemble.connectString());
-		this.client = this.handles.client(this.proxy.connectString(), SESSION);
-		this.coordination = Coordination.over(this.client);
-		this.writer = new ObservedHandles(false).client(this.ensemble.connectString(), SESSION);
+		connect(Clients.SESSION);
 		this.writer.create().forPath("/r");
 		this.writer.create().forPath("/r/kept", Expect.bytes("1"));
 		this.writer.create().forPath("/r/gone", Expect.bytes("1"));
@@ -53,11 +53,21 @@ class MirrorReconnectTests {
 
 	@AfterEach
 	void stop() throws Exception {
+		disconnect();
+		this.proxy.close();
+		this.ensemble.close();
+	}
+
+	private void connect(Duration session) {
+		this.client = this.handles.client(this.proxy.connectString(), session);
+		this.coordination = Coordination.over(this.client);
+		this.writer = new ObservedHandles(false).client(this.ensemble.connectString(), session);
+	}
+
+	private void disconnect() {
 		this.coordination.close();
 		this.client.close();
 		this.writer.close();
-		this.proxy.close();
-		this.ensemble.close();
 	}
 
 	@ParameterizedTest
@@ -131,7 +141,7 @@ class MirrorReconnectTests {
 	@Tag("slow")
 	void aChrootIsInvisible() throws Exception {
 		this.writer.create().creatingParentsIfNeeded().forPath("/ch/root/r");
-		try (Coordination inside = Coordination.connect(this.proxy.connectString() + "/ch/root", SESSION)) {
+		try (Coordination inside = Coordination.connect(this.proxy.connectString() + "/ch/root", Clients.SESSION)) {
 			Mirror mirror = Expect.loaded(inside.mirror("/r", MirrorOptions.namesOnly()));
 			this.writer.create().forPath("/ch/root/r/a");
 			Expect.names(mirror, "a");
@@ -162,6 +172,8 @@ class MirrorReconnectTests {
 	@Test
 	@Tag("slow")
 	void anEnsembleThatLostItsDataIsFollowedAndReportedAsRebuilt() throws Exception {
+		disconnect();
+		connect(SHORT_SESSION);
 		Mirror mirror = follow(MirrorOptions.withData());
 		Mirror absent = Expect.loaded(this.coordination.mirror("/nothing/here", MirrorOptions.withData()));
 		ZooKeeper handle = mirror.handle();

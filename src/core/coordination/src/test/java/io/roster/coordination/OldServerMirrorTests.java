@@ -1,6 +1,5 @@
 package io.roster.coordination;
 
-import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -8,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.AsyncCallback;
@@ -46,7 +46,7 @@ class OldServerMirrorTests {
 	@BeforeAll
 	static void startEnsemble() {
 		ensemble = LocalEnsemble.start(1);
-		writer = new ObservedHandles(false).client(ensemble.connectString(), Duration.ofSeconds(10));
+		writer = new ObservedHandles(false).client(ensemble.connectString(), Clients.SESSION);
 	}
 
 	@AfterAll
@@ -58,7 +58,7 @@ class OldServerMirrorTests {
 	@BeforeEach
 	void start() throws Exception {
 		writer.create().forPath("/old");
-		this.client = this.handles.client(ensemble.connectString(), Duration.ofSeconds(10));
+		this.client = this.handles.client(ensemble.connectString(), Clients.SESSION);
 		this.coordination = Coordination.over(this.client);
 	}
 

@@ -11,6 +11,7 @@ import io.roster.discovery.directory.DirectoryOptions;
 import io.roster.discovery.registration.PatientRegistrar;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.registration.Registration;
+import io.roster.ensemble.Clients;
 import org.jspecify.annotations.Nullable;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -36,7 +37,7 @@ public final class Application implements AutoCloseable {
 	public final Directory directory;
 
 	public Application(String connectString, String root) {
-		this(connectString, root, Duration.ofSeconds(10));
+		this(connectString, root, Clients.SESSION);
 	}
 
 	public Application(String connectString, String root, Duration sessionTimeout) {
@@ -57,17 +58,17 @@ public final class Application implements AutoCloseable {
 
 	/** One that registers in both layouts, and reads the sequential one. */
 	public static Application inBothLayouts(String connectString, String root, String curatorRoot) {
-		return new Application(connectString, root, Duration.ofSeconds(10), MirrorOptions.withData(), curatorRoot);
+		return new Application(connectString, root, Clients.SESSION, MirrorOptions.withData(), curatorRoot);
 	}
 
 	/** One that registers by a mirror of the given kind. */
 	public static Application registeringBy(MirrorOptions registrars, String connectString, String root) {
-		return new Application(connectString, root, Duration.ofSeconds(10), registrars, null);
+		return new Application(connectString, root, Clients.SESSION, registrars, null);
 	}
 
 	/** One that registers in both layouts by mirrors of its own nodes. */
 	public static Application registeringInBothLayouts(String connectString, String root, String curatorRoot) {
-		return new Application(connectString, root, Duration.ofSeconds(10), MirrorOptions.ownNodes(), curatorRoot);
+		return new Application(connectString, root, Clients.SESSION, MirrorOptions.ownNodes(), curatorRoot);
 	}
 
 	/** Waits until it has read what is there, and what it registers is sent at once. */

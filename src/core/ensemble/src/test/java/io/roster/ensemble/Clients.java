@@ -13,6 +13,12 @@ import org.awaitility.Awaitility;
 /** Raw clients, for what a test writes and reads. */
 public final class Clients {
 
+	/**
+	 * The session timeout of tests that are not about expiry. It outlasts the pauses of a
+	 * busy machine.
+	 */
+	public static final Duration SESSION = Duration.ofSeconds(60);
+
 	private Clients() {
 	}
 
@@ -21,7 +27,7 @@ public final class Clients {
 	}
 
 	public static ZooKeeper connect(String connectString, ZKClientConfig config) throws IOException {
-		ZooKeeper client = new ZooKeeper(connectString, 10_000, (event) -> {
+		ZooKeeper client = new ZooKeeper(connectString, (int) SESSION.toMillis(), (event) -> {
 		}, config);
 		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> client.getState().isConnected());
 		return client;

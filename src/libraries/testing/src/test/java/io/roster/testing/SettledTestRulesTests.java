@@ -1,6 +1,7 @@
 package io.roster.testing;
 
 import java.lang.reflect.Method;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -108,7 +109,7 @@ class SettledTestRulesTests {
 			case '+' ->
 				this.stubs.put(ports.get(0), context.getBean(TestServices.class).register(this.service, ports.get(0)));
 			case '-' -> Objects.requireNonNull(this.stubs.get(ports.get(0))).close();
-			case '~' -> await().untilAsserted(() -> assertPorts(ports, context));
+			case '~' -> await().atMost(Duration.ofSeconds(60)).untilAsserted(() -> assertPorts(ports, context));
 			default -> assertPorts(ports, context);
 		}
 	}

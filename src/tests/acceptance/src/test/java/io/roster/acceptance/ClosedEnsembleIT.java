@@ -90,7 +90,8 @@ class ClosedEnsembleIT {
 		this.locks = track(RunningApplication.launch("lock-service", FreePorts.next(), folder, service(connectString)));
 		this.bikesvc = track(RunningApplication.launch("demo-bikesvc", FreePorts.next(), folder, connectString,
 				"roster.zookeeper.username=" + this.appsUser.username(),
-				"roster.zookeeper.password=" + this.appsUser.password(), "roster.discovery.register-in=both"));
+				"roster.zookeeper.password=" + this.appsUser.password(), "roster.discovery.register-in=both",
+				RunningApplication.LONG_SESSION));
 		this.roster = connect(this.asService);
 		this.application = connect(ZnodeAccess.as(this.appsUser));
 		this.registry.awaitReady();
@@ -100,6 +101,7 @@ class ClosedEnsembleIT {
 
 	private String[] service(String... more) {
 		List<String> properties = new ArrayList<>(List.of(more));
+		properties.add(RunningApplication.LONG_SESSION);
 		properties.add("roster.zookeeper.username=" + this.rosterUser.username());
 		properties.add("roster.zookeeper.password=" + this.rosterUser.password());
 		properties.add("roster.zookeeper.clients[0].username=" + this.appsUser.username());

@@ -42,11 +42,11 @@ class DiscoveryIT {
 	void start(@TempDir Path temporary) {
 		this.folder = temporary;
 		this.ensemble = LocalEnsemble.start(1);
-		RunningApplication first = launchBikesvc();
-		RunningApplication second = launchBikesvc();
+		RunningApplication first = launchBikesvc(RunningApplication.LONG_SESSION);
+		RunningApplication second = launchBikesvc(RunningApplication.LONG_SESSION);
 		// On a busy machine, an instance may need more than the demo's five seconds.
 		this.consumer = track(RunningApplication.launch("demo-consumer", FreePorts.next(), this.folder, connectString(),
-				"spring.http.clients.read-timeout=50s"));
+				RunningApplication.LONG_SESSION, "spring.http.clients.read-timeout=50s"));
 		first.awaitReady();
 		second.awaitReady();
 		this.consumer.awaitReady();
@@ -63,7 +63,7 @@ class DiscoveryIT {
 
 	@Test
 	void noRequestFailsAfterAnInstanceIsKilled() {
-		RunningApplication third = launchBikesvc().awaitReady();
+		RunningApplication third = launchBikesvc("spring.cloud.zookeeper.session-timeout=10s").awaitReady();
 		awaitInstances(3);
 		third.kill();
 		try (Load load = Load.on(this.consumer.uri("/rides"), 4)) {
@@ -110,8 +110,9 @@ class DiscoveryIT {
 		awaitInstances(2);
 	}
 
-	private RunningApplication launchBikesvc() {
-		return track(RunningApplication.launch("demo-bikesvc", FreePorts.next(), this.folder, connectString()));
+	private RunningApplication launchBikesvc(String session) {
+		return track(
+				RunningApplication.launch("demo-bikesvc", FreePorts.next(), this.folder, connectString(), session));
 	}
 
 	private void awaitInstances(int expected) {

@@ -118,7 +118,8 @@ class LockServiceIT {
 
 	private RunningApplication launch(int port) {
 		RunningApplication service = RunningApplication.launch("lock-service", port, this.folder,
-				"spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString());
+				"spring.cloud.zookeeper.connect-string=" + this.ensemble.connectString(),
+				RunningApplication.LONG_SESSION);
 		this.running.add(service);
 		return service;
 	}

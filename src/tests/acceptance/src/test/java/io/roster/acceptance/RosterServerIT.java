@@ -68,7 +68,7 @@ class RosterServerIT {
 	private RunningApplication launch() {
 		return RunningApplication.launch("src/server", this.port, this.folder,
 				"roster.embedded.client-port=" + this.clientPort,
-				"roster.embedded.data-dir=" + this.folder.resolve("data"));
+				"roster.embedded.data-dir=" + this.folder.resolve("data"), RunningApplication.LONG_SESSION);
 	}
 
 }

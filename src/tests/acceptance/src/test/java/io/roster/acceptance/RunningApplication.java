@@ -20,6 +20,12 @@ import org.awaitility.Awaitility;
 public final class RunningApplication implements AutoCloseable {
 
 	/**
+	 * The property for a process whose session should outlast the pauses of a busy
+	 * machine. An embedded member grants no longer session.
+	 */
+	public static final String LONG_SESSION = "spring.cloud.zookeeper.session-timeout=40s";
+
+	/**
 	 * The second compiler comes too late for a test, and the build's classes are good.
 	 */
 	static final List<String> QUICK_START = List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC",
@@ -29,6 +35,11 @@ public final class RunningApplication implements AutoCloseable {
 	private static final Duration START = Duration.ofMinutes(5);
 
 	private static final Duration STOP = Duration.ofSeconds(40);
+
+	static {
+		// The default of 10 s is too short for a busy machine.
+		Awaitility.setDefaultTimeout(Duration.ofSeconds(60));
+	}
 
 	private final String module;
 

@@ -49,7 +49,7 @@ final class Registry implements AutoCloseable {
 			}
 		}
 		command.addAll(List.of("-Xmx300m", "-Duser.home=" + folder, "-Djava.io.tmpdir=" + folder, "-jar",
-				System.getProperty("registry.jar"), "--server.port=0",
+				System.getProperty("registry.jar"), "--spring.cloud.zookeeper.session-timeout=60s", "--server.port=0",
 				"--spring.cloud.zookeeper.connect-string=" + connectString));
 		this.process = new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(this.log.toFile()).start();
 	}

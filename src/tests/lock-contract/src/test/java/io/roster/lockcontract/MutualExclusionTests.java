@@ -58,7 +58,7 @@ class MutualExclusionTests {
 	static void startServers() {
 		ensemble = LocalEnsemble.start(1);
 		lockService = RunningApplication.launch("lock-service", FreePorts.next(), folder,
-				"spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
+				"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(), RunningApplication.LONG_SESSION);
 		lockService.awaitReady();
 	}
 

@@ -51,6 +51,7 @@ final class Rental implements AutoCloseable {
 		settings.put("spring.application.name", this.name);
 		settings.put("spring.config.import", "optional:zookeeper:");
 		settings.put("spring.cloud.zookeeper.connect-string", this.server.connectString());
+		settings.put("spring.cloud.zookeeper.session-timeout", "60s");
 		settings.put("spring.cloud.zookeeper.discovery.instance-host", "127.0.0.1");
 		settings.put("roster.locks.client.urls", this.server.url());
 		settings.put("roster.locks.leader-election.locks", leaderLock());

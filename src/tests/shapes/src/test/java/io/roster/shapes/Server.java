@@ -28,8 +28,9 @@ final class Server implements AutoCloseable {
 	/** Starts the process. The first call waits until the server is ready. */
 	Server(String connectString, Path folder) throws IOException {
 		this.connectString = connectString;
-		this.program = new Program("server", folder, List.of("-jar", System.getProperty("server.jar"),
-				"--server.port=0", "--spring.cloud.zookeeper.connect-string=" + connectString));
+		this.program = new Program("server", folder,
+				List.of("-jar", System.getProperty("server.jar"), "--spring.cloud.zookeeper.session-timeout=60s",
+						"--server.port=0", "--spring.cloud.zookeeper.connect-string=" + connectString));
 	}
 
 	String connectString() {

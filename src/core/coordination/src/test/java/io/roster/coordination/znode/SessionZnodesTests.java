@@ -13,6 +13,7 @@ import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
@@ -39,7 +40,7 @@ class SessionZnodesTests extends ZnodesContract {
 	}
 
 	private static Coordination connect(ZnodeAccess access) throws Exception {
-		Coordination connected = Coordination.connect(ensemble.connectString() + "/below", Duration.ofSeconds(10),
+		Coordination connected = Coordination.connect(ensemble.connectString() + "/below", Clients.SESSION,
 				new CoordinationOptions(System::nanoTime, Duration.ofMillis(100), access, null));
 		assertThat(connected.awaitConnected(Duration.ofSeconds(30))).isTrue();
 		connected.ensurePath("/any").get(30, TimeUnit.SECONDS);

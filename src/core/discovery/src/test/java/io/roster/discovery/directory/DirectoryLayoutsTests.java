@@ -14,6 +14,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.Layout;
 import io.roster.discovery.registration.Registrar;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.x.discovery.ServiceDiscovery;
@@ -63,7 +64,7 @@ class DirectoryLayoutsTests {
 	@BeforeEach
 	void connect(TestInfo test) {
 		this.base = "/" + test.getTestMethod().orElseThrow().getName() + test.getDisplayName().hashCode();
-		this.coordination = Coordination.connect(ensemble.connectString(), java.time.Duration.ofSeconds(10));
+		this.coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 		this.client = this.coordination.client();
 	}
 
@@ -110,8 +111,9 @@ class DirectoryLayoutsTests {
 		try (Directory directory = directory("/servers", "/services")) {
 			awaitIds(directory, "orders", "orders0000000001");
 			this.client.delete().forPath(this.base + "/servers/orders0000000001");
-			await().untilAsserted(() -> assertThat(directory.instances("orders").instances()).singleElement()
-				.matches(Instance::suspect));
+			await().atMost(Application.BOUND)
+				.untilAsserted(() -> assertThat(directory.instances("orders").instances()).singleElement()
+					.matches(Instance::suspect));
 		}
 	}
 

@@ -18,6 +18,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.registration.PatientRegistrar;
 import io.roster.discovery.registration.Registrar;
 import io.roster.discovery.registration.Registration;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -40,6 +41,9 @@ class DirectoryLossTests {
 
 	private static final String ROOT = "/servers";
 
+	/** After a data loss, a client is refused until its session ends. */
+	private static final Duration SHORT_SESSION = Duration.ofSeconds(10);
+
 	private final AtomicLong clock = new AtomicLong(System.nanoTime());
 
 	private LocalEnsemble ensemble;
@@ -58,11 +62,15 @@ class DirectoryLossTests {
 	void start() throws Exception {
 		this.ensemble = LocalEnsemble.start(1);
 		this.proxy = new TcpProxy(this.ensemble.connectString());
-		this.coordination = Coordination.connect(this.proxy.connectString(), Duration.ofSeconds(10));
+		this.others = Coordination.connect(this.ensemble.connectString(), Clients.SESSION);
+		this.stranger = this.others.client();
+		follow(Clients.SESSION);
+	}
+
+	private void follow(Duration session) {
+		this.coordination = Coordination.connect(this.proxy.connectString(), session);
 		this.directory = Directory.over(this.coordination.mirror(ROOT, MirrorOptions.withData()),
 				DirectoryOptions.defaults().withTicker(this.clock::get));
-		this.others = Coordination.connect(this.ensemble.connectString(), Duration.ofSeconds(10));
-		this.stranger = this.others.client();
 		assertThat(this.directory.readFromEnsemble()).succeedsWithin(Application.BOUND);
 	}
 
@@ -131,6 +139,9 @@ class DirectoryLossTests {
 	@Test
 	@Tag("slow")
 	void anEnsembleThatLostItsDataEmptiesNoList() throws Exception {
+		this.directory.close();
+		this.coordination.close();
+		follow(SHORT_SESSION);
 		create("bikesvc0000000001", "127.0.0.1:1");
 		create("bikesvc0000000002", "127.0.0.1:2");
 		await().atMost(Application.BOUND).until(() -> endpoints().size() == 2);

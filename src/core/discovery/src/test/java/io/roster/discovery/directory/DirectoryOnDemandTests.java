@@ -17,6 +17,7 @@ import io.roster.discovery.Application;
 import io.roster.discovery.Instance;
 import io.roster.discovery.Layout;
 import io.roster.discovery.NestedFolder;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -78,7 +79,7 @@ class DirectoryOnDemandTests {
 	@BeforeEach
 	void start(TestInfo test) throws Exception {
 		this.base = "/" + test.getTestMethod().orElseThrow().getName();
-		this.others = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(10));
+		this.others = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 		this.stranger = this.others.client();
 		create("/servers/bikesvc", "10.0.0.1:80");
 		create("/servers/bikesvc", "10.0.0.2:80");
@@ -91,7 +92,7 @@ class DirectoryOnDemandTests {
 	}
 
 	private void open() {
-		this.coordination = Coordination.connect(this.proxy.connectString(), Duration.ofSeconds(10));
+		this.coordination = Coordination.connect(this.proxy.connectString(), Clients.SESSION);
 		this.servers = this.coordination.mirror(this.base + "/servers", Layout.SEQUENTIAL.onDemand());
 		this.services = this.coordination.mirror(this.base + "/services", Layout.CURATOR.onDemand());
 		this.directory = Directory.over(this.servers,

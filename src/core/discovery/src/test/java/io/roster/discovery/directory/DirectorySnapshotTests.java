@@ -27,6 +27,7 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.InstanceVersion;
 import io.roster.discovery.Nodes;
 import io.roster.discovery.Revision;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.Loggers;
 import io.roster.ensemble.TcpProxy;
@@ -78,7 +79,7 @@ class DirectorySnapshotTests {
 		this.file = this.folder.resolve("below/directory.json");
 		this.root = "/" + test.getTestMethod().orElseThrow().getName();
 		this.proxy = new TcpProxy(ensemble.connectString());
-		this.coordination = Coordination.connect(this.proxy.connectString(), Duration.ofSeconds(10));
+		this.coordination = Coordination.connect(this.proxy.connectString(), Clients.SESSION);
 		this.application = new Application(ensemble.connectString(), this.root).ready();
 		this.log.list = new CopyOnWriteArrayList<>();
 		this.log.start();
@@ -106,7 +107,7 @@ class DirectorySnapshotTests {
 		await().atMost(Application.BOUND).until(() -> Files.exists(this.file));
 		before.close();
 		this.proxy.cut();
-		Coordination cut = Coordination.connect(this.proxy.connectString(), Duration.ofSeconds(10));
+		Coordination cut = Coordination.connect(this.proxy.connectString(), Clients.SESSION);
 		Directory after = Directory.over(cut.mirror(this.root, MirrorOptions.withData()),
 				DirectoryOptions.defaults().withSnapshotFile(this.file));
 		try (cut; after) {

@@ -27,6 +27,9 @@ class EnsembleStatusTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(5);
 
+	/** For surveys in which every member answers. */
+	private static final Duration PATIENCE = Duration.ofSeconds(60);
+
 	private static LocalEnsemble ensemble;
 
 	@BeforeAll
@@ -44,7 +47,7 @@ class EnsembleStatusTests {
 		Clients.write(ensemble.connectString(), "/a", new byte[0]);
 		// The write comes to one of the members later than to the others.
 		await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-			EnsembleStatus status = EnsembleStatus.of(ensemble.connectString() + "/chroot", BOUND);
+			EnsembleStatus status = EnsembleStatus.of(ensemble.connectString() + "/chroot", PATIENCE);
 			assertThat(status.quorum()).isTrue();
 			assertThat(status.members()).hasSize(3).allSatisfy((member) -> {
 				assertThat(member.epoch()).isEqualTo(1);
@@ -64,7 +67,7 @@ class EnsembleStatusTests {
 			assertThat(client.getState().isConnected()).isTrue();
 			// The connections of the tests before may still be closing.
 			await().atMost(Duration.ofSeconds(30)).untilAsserted(() -> {
-				MemberStatus member = EnsembleStatus.of(first, BOUND).member(1).orElseThrow();
+				MemberStatus member = EnsembleStatus.of(first, PATIENCE).member(1).orElseThrow();
 				assertThat(member.connections()).isEqualTo(1);
 			});
 		}
@@ -72,7 +75,7 @@ class EnsembleStatusTests {
 
 	@Test
 	void allMembersAreDiscoveredFromOneAddress() {
-		EnsembleStatus status = EnsembleStatus.of(ensemble.connectString(2), BOUND);
+		EnsembleStatus status = EnsembleStatus.of(ensemble.connectString(2), PATIENCE);
 		assertThat(status.quorum()).isTrue();
 		assertThat(status.members()).extracting(MemberStatus::id).containsExactly(2, 1, 3);
 	}
@@ -144,7 +147,7 @@ class EnsembleStatusTests {
 
 	private static MemberStatus statusOf(String answer) throws IOException {
 		try (ServerSocket member = answering(answer)) {
-			return EnsembleStatus.of("127.0.0.1:" + member.getLocalPort(), BOUND).members().get(0);
+			return EnsembleStatus.of("127.0.0.1:" + member.getLocalPort(), PATIENCE).members().get(0);
 		}
 	}
 

@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.locks.Lease;
 import io.roster.locks.queue.FencingFloor;
@@ -45,7 +46,7 @@ abstract class AbstractReplicasTests {
 	@BeforeAll
 	void startEnsemble() throws Exception {
 		this.ensemble = LocalEnsemble.start(1);
-		this.rawCoordination = Coordination.connect(this.ensemble.connectString(), Duration.ofSeconds(20));
+		this.rawCoordination = Coordination.connect(this.ensemble.connectString(), Clients.SESSION);
 		this.raw = this.rawCoordination.client();
 		this.raw.blockUntilConnected(30, TimeUnit.SECONDS);
 	}

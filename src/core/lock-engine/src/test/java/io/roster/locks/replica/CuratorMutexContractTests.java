@@ -1,9 +1,9 @@
 package io.roster.locks.replica;
 
-import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.Coordination;
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.locks.contract.MutexContract;
 import io.roster.locks.contract.Mutexes;
@@ -26,7 +26,7 @@ class CuratorMutexContractTests extends MutexContract {
 	@BeforeAll
 	static void start() throws Exception {
 		ensemble = LocalEnsemble.start(1);
-		coordination = Coordination.connect(ensemble.connectString(), Duration.ofSeconds(20));
+		coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 		assertThat(coordination.client().blockUntilConnected(30, TimeUnit.SECONDS)).isTrue();
 	}
 

@@ -31,7 +31,7 @@ import org.springframework.validation.annotation.Validated;
 		ConfigBeans.Nesting.class })
 class ConfigBeans {
 
-	static final AtomicInteger runs = new AtomicInteger();
+	final AtomicInteger runs = new AtomicInteger();
 
 	@Bean
 	@ConfigurationProperties("preset")
@@ -92,7 +92,7 @@ class ConfigBeans {
 	@Bean
 	@RefreshScope
 	Job job() {
-		return new Job();
+		return new Job(this.runs);
 	}
 
 	@Scheduled(cron = "${report.cron:0 0 7 29 2 *}")
@@ -229,9 +229,15 @@ class ConfigBeans {
 
 	static class Job {
 
+		private final AtomicInteger runs;
+
+		Job(AtomicInteger runs) {
+			this.runs = runs;
+		}
+
 		@Scheduled(fixedDelay = 20)
 		void run() {
-			runs.incrementAndGet();
+			this.runs.incrementAndGet();
 		}
 
 	}

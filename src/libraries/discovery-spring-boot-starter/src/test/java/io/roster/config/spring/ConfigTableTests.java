@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -261,8 +262,9 @@ class ConfigTableTests {
 	@Test
 	void aTaskOfTheRefreshScopeGoesOn() throws Exception {
 		operator.push("banner.text=for the task");
-		int before = ConfigBeans.runs.get();
-		await().until(() -> ConfigBeans.runs.get() > before + 3);
+		AtomicInteger runs = running.getBean(ConfigBeans.class).runs;
+		int before = runs.get();
+		await().until(() -> runs.get() > before + 3);
 		assertThat(running.getBean(ScheduledTaskHolder.class).getScheduledTasks())
 			.filteredOn((task) -> task.toString().contains("Job"))
 			.hasSize(1);

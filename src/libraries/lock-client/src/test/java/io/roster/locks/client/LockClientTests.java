@@ -297,7 +297,7 @@ class LockClientTests {
 			assertThat(client.tryAcquire("a")).isEmpty();
 			isBroken.set(true);
 			CompletableFuture<?> call = client.tryAcquireAsync("a", client.defaults());
-			await().atMost(Duration.ofSeconds(10)).until(call::isCompletedExceptionally);
+			await().atMost(Duration.ofSeconds(60)).until(call::isCompletedExceptionally);
 			isBroken.set(false);
 		}
 		finally {

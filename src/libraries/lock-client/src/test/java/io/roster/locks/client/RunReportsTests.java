@@ -1,6 +1,7 @@
 package io.roster.locks.client;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
@@ -16,6 +17,8 @@ import static org.awaitility.Awaitility.await;
 /** The results of runs beside a lock service that does not store them at once. */
 class RunReportsTests {
 
+	private static final Duration BOUND = Duration.ofSeconds(60);
+
 	private static final ScriptedReplica.Step STORES = (exchange) -> {
 		try (HttpExchange answered = exchange) {
 			answered.sendResponseHeaders(204, -1);
@@ -28,7 +31,7 @@ class RunReportsTests {
 				LockClient client = LockClient.builder().url(replica.url()).build()) {
 			skip(client, "first");
 
-			await().until(() -> replica.bodies().size() >= 2);
+			await().atMost(BOUND).until(() -> replica.bodies().size() >= 2);
 
 			assertThat(names(replica)).startsWith("first", "first");
 			assertThat(client.isReachable()).isTrue();
@@ -43,7 +46,7 @@ class RunReportsTests {
 			skip(client, "first");
 			skip(client, "second");
 
-			await().untilAsserted(() -> assertThat(names(replica)).containsExactly("first", "second"));
+			await().atMost(BOUND).untilAsserted(() -> assertThat(names(replica)).containsExactly("first", "second"));
 		}
 	}
 
@@ -52,7 +55,7 @@ class RunReportsTests {
 		CountDownLatch added = new CountDownLatch(1);
 		try (ScriptedReplica replica = new ScriptedReplica(STORES);
 				LockClient client = LockClient.builder().url(replica.url()).bearerToken(() -> {
-					await().until(() -> added.getCount() == 0);
+					await().atMost(BOUND).until(() -> added.getCount() == 0);
 					return null;
 				}).build()) {
 			String padding = "任".repeat(200);
@@ -61,7 +64,7 @@ class RunReportsTests {
 			}
 			added.countDown();
 
-			await().until(() -> names(replica).contains(padding + 1_500));
+			await().atMost(BOUND).until(() -> names(replica).contains(padding + 1_500));
 
 			assertThat(names(replica)).hasSize(1_001).startsWith(padding + 0, padding + 501);
 			assertThat(replica.bodies())

@@ -15,6 +15,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 
+import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -54,7 +55,18 @@ class ZookeeperLockRegistryTests {
 	@BeforeEach
 	void start() throws InterruptedException {
 		this.ensemble = LocalEnsemble.start(1);
-		this.client = CuratorFrameworkFactory.newClient(this.ensemble.connectString(), 10_000, 10_000,
+		connect((int) Clients.SESSION.toMillis());
+	}
+
+	/** Curator reports a lost session only after the session timeout. */
+	private void reconnectWithAShortSession() throws InterruptedException {
+		this.registry.destroy();
+		this.client.close();
+		connect(10_000);
+	}
+
+	private void connect(int sessionMillis) throws InterruptedException {
+		this.client = CuratorFrameworkFactory.newClient(this.ensemble.connectString(), sessionMillis, 10_000,
 				new RetryOneTime(100));
 		this.client.start();
 		assertThat(this.client.blockUntilConnected(60, TimeUnit.SECONDS)).isTrue();
@@ -123,7 +135,8 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void lostConnectionIsPublishedWithTheHeldLocks() {
+	void lostConnectionIsPublishedWithTheHeldLocks() throws InterruptedException {
+		reconnectWithAShortSession();
 		this.registry.obtain("bike-1").lock();
 		this.registry.obtain("bike-2").lock();
 		this.registry.obtain("bike-3").lock();
@@ -136,7 +149,8 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void blockedListenerDoesNotHoldUpCuratorsReportOfTheLostSession() {
+	void blockedListenerDoesNotHoldUpCuratorsReportOfTheLostSession() throws InterruptedException {
+		reconnectWithAShortSession();
 		CompletableFuture<Void> unblocked = new CompletableFuture<>();
 		var blocked = new HoldingZookeeperLockRegistry(this.client, "/locks", (doubt) -> unblocked.join());
 		List<String> states = new CopyOnWriteArrayList<>();
@@ -153,7 +167,8 @@ class ZookeeperLockRegistryTests {
 	}
 
 	@Test
-	void lostConnectionIsNotPublishedWithoutHeldLocks() {
+	void lostConnectionIsNotPublishedWithoutHeldLocks() throws InterruptedException {
+		reconnectWithAShortSession();
 		List<String> states = new CopyOnWriteArrayList<>();
 		this.registry.obtain("bike-1").lock();
 		this.registry.obtain("bike-1").unlock();

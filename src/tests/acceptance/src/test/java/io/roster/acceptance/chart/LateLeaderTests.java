@@ -57,7 +57,7 @@ class LateLeaderTests {
 			follower.startWithoutScript();
 			leader.startWithoutScript();
 			await("the election").atMost(BOUND).until(() -> isOpen(host, leadersPort));
-			await().pollDelay(DELAY).until(() -> !follower.serves());
+			await().pollDelay(DELAY).atMost(BOUND).until(() -> !follower.serves());
 			try (ServerSocket port = new ServerSocket(latePort, 1, host)) {
 				port.setSoTimeout((int) BOUND.toMillis());
 				try (Socket connection = port.accept()) {

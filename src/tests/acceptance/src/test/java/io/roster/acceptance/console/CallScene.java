@@ -34,6 +34,7 @@ public final class CallScene implements AutoCloseable {
 	public CallScene(Path folder, String... more) {
 		int port = FreePorts.next();
 		List<String> properties = new ArrayList<>(List.of(more));
+		properties.add(RunningApplication.LONG_SESSION);
 		properties.add("roster.embedded.data-dir=" + folder.resolve("data"));
 		properties.add("roster.embedded.client-port=" + port);
 		this.server = RunningApplication.launch("src/server", FreePorts.next(), folder,
