@@ -144,6 +144,12 @@
       <artifactId>shedlock-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- Locked tasks that return publishers. -->
+    <dependency>
+      <groupId>io.projectreactor</groupId>
+      <artifactId>reactor-core</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- Tests that Curator's InterProcessMutex can share a queue with Roster. -->
     <dependency>
       <groupId>org.apache.curator</groupId>

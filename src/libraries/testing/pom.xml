@@ -80,19 +80,6 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
-    <!-- TcpProxy. -->
-    <dependency>
-      <groupId>io.roster</groupId>
-      <artifactId>roster-ensemble</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.micrometer</groupId>
-      <artifactId>micrometer-core</artifactId>
-      <scope>test</scope>
-    </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>
       <artifactId>spring-boot-starter-webmvc</artifactId>

@@ -42,6 +42,9 @@ final class SharedReplicas implements AutoCloseable {
 	/** The contract lists all locks and deadlocks, so it sees no other tests. */
 	private final LocalEnsemble contractEnsemble = LocalEnsemble.start(1);
 
+	/** The service lists and limits the tasks of a whole ensemble. */
+	private final LocalEnsemble taskEnsemble = LocalEnsemble.start(1);
+
 	private final TokenIssuer issuer = TokenIssuer.start();
 
 	private final List<Replica> started = new CopyOnWriteArrayList<>();
@@ -53,6 +56,8 @@ final class SharedReplicas implements AutoCloseable {
 
 	private final SingletonSupplier<List<Replica>> ofTheContract = SingletonSupplier
 		.of(() -> Stream.generate(() -> start(this.contractEnsemble, RemoteContract.properties())).limit(2).toList());
+
+	private final SingletonSupplier<Replica> ofTheTasks = SingletonSupplier.of(() -> start(this.taskEnsemble));
 
 	/** The ensemble of {@link #replica()} and {@link #withCredentials()}. */
 	String connectString() {
@@ -72,6 +77,11 @@ final class SharedReplicas implements AutoCloseable {
 	/** The two replicas of the {@link RemoteContract}. */
 	List<Replica> ofTheContract() {
 		return this.ofTheContract.obtain();
+	}
+
+	/** The replica for applications with scheduled tasks. */
+	Replica ofTheTasks() {
+		return this.ofTheTasks.obtain();
 	}
 
 	TokenIssuer issuer() {
@@ -96,6 +106,7 @@ final class SharedReplicas implements AutoCloseable {
 	public void close() {
 		this.started.forEach(Replica::close);
 		this.issuer.close();
+		this.taskEnsemble.close();
 		this.contractEnsemble.close();
 		this.ensemble.close();
 	}

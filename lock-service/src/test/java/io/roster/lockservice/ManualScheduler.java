@@ -1,4 +1,4 @@
-package io.roster.testing;
+package io.roster.lockservice;
 
 import java.time.Clock;
 import java.time.Duration;

@@ -1,4 +1,4 @@
-package io.roster.testing;
+package io.roster.lockservice;
 
 import java.net.URI;
 import java.time.Clock;
@@ -31,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -38,9 +39,6 @@ import reactor.core.publisher.Mono;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -53,9 +51,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** A task whose lock is busy at its due time. Each scheduler has one thread. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE,
-		properties = "spring.cloud.zookeeper.enabled=false")
-@EmbeddedRoster
+@ExtendWith(SharedReplicas.Resolver.class)
 @Tag("slow")
 class WaitingTasksTests {
 
@@ -73,24 +69,33 @@ class WaitingTasksTests {
 
 	private final List<AnnotationConfigApplicationContext> instances = new ArrayList<>();
 
-	@Value("${roster.locks.client.urls}")
+	/**
+	 * They end before their instances, because an uncaught exception would fail other
+	 * tests.
+	 */
+	private final List<Thread> longRuns = new ArrayList<>();
+
 	private URI url;
 
-	@Autowired
 	private LockClient locks;
 
 	private Coordination ensemble;
 
 	@BeforeEach
-	void connect(@Value("${spring.cloud.zookeeper.connect-string}") String connectString) {
-		this.ensemble = Coordination.connect(connectString, Duration.ofSeconds(10));
+	void connect(SharedReplicas shared) {
+		this.url = shared.ofTheTasks().url();
+		this.locks = shared.ofTheTasks().client("test");
+		this.ensemble = shared.ofTheTasks().bean(Coordination.class);
 	}
 
 	@AfterEach
-	void stop() {
+	void stop() throws InterruptedException {
 		this.mayEnd.complete(true);
+		for (Thread run : this.longRuns) {
+			assertThat(run.join(Duration.ofMinutes(1))).isTrue();
+		}
 		this.instances.forEach(AnnotationConfigApplicationContext::close);
-		this.ensemble.close();
+		this.locks.close();
 	}
 
 	@ParameterizedTest
@@ -296,7 +301,7 @@ class WaitingTasksTests {
 	}
 
 	private void beginLongRun(ApplicationContext instance, String task) {
-		new Thread(() -> fire(instance, task)).start();
+		this.longRuns.add(Thread.ofPlatform().start(() -> fire(instance, task)));
 		awaitRuns(task);
 	}
 

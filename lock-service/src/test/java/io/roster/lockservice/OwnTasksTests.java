@@ -1,4 +1,4 @@
-package io.roster.testing;
+package io.roster.lockservice;
 
 import java.net.URI;
 import java.time.Duration;
@@ -16,12 +16,11 @@ import io.roster.locks.spring.LockClientAutoConfiguration;
 import io.roster.locks.spring.WithLock;
 import io.roster.locks.spring.WithLockAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -34,9 +33,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 /** Several applications with the same scheduled task. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE,
-		properties = "spring.cloud.zookeeper.enabled=false")
-@EmbeddedRoster
+@ExtendWith(SharedReplicas.Resolver.class)
 @Tag("slow")
 class OwnTasksTests {
 
@@ -50,15 +47,20 @@ class OwnTasksTests {
 
 	private final List<AnnotationConfigApplicationContext> instances = new ArrayList<>();
 
-	@Value("${roster.locks.client.urls}")
 	private URI url;
 
-	@Autowired
 	private LockClient locks;
+
+	@BeforeEach
+	void connect(SharedReplicas shared) {
+		this.url = shared.ofTheTasks().url();
+		this.locks = shared.ofTheTasks().client("test");
+	}
 
 	@AfterEach
 	void stop() {
 		this.instances.forEach(AnnotationConfigApplicationContext::close);
+		this.locks.close();
 	}
 
 	@Test

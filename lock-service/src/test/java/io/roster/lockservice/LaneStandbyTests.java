@@ -1,21 +1,24 @@
-package io.roster.testing;
+package io.roster.lockservice;
 
+import java.net.URI;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.stream.Stream;
 
+import io.roster.locks.spring.LeaderElectionAutoConfiguration;
 import io.roster.locks.spring.LeaderElections;
+import io.roster.locks.spring.LockClientAutoConfiguration;
 import io.roster.locks.spring.WithLock;
+import io.roster.locks.spring.WithLockAutoConfiguration;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 
-import org.springframework.beans.factory.annotation.Autowired;
 import org.springframework.boot.WebApplicationType;
+import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
 import org.springframework.boot.builder.SpringApplicationBuilder;
-import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.env.Environment;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
@@ -23,15 +26,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 /** An instance in a lane leaves leadership and locked tasks to the normal instances. */
-@SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT)
-@EmbeddedRoster
+@ExtendWith(SharedReplicas.Resolver.class)
 @Tag("slow")
 class LaneStandbyTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);
 
-	@Autowired
-	private Environment environment;
+	private final String boss = UUID.randomUUID().toString();
+
+	private URI url;
+
+	@BeforeEach
+	void connect(SharedReplicas shared) {
+		this.url = shared.ofTheTasks().url();
+	}
 
 	@Test
 	void instanceInALaneTakesLocksButNeitherLeadsNorRunsTasks() {
@@ -44,7 +52,7 @@ class LaneStandbyTests {
 				awaitWork(normal);
 			}
 			assertThat(jobs.nights()).hasValue(0);
-			assertThat(laptop.getBean(LeaderElections.class).isLeader("boss")).isFalse();
+			assertThat(laptop.getBean(LeaderElections.class).isLeader(this.boss)).isFalse();
 		}
 	}
 
@@ -56,20 +64,22 @@ class LaneStandbyTests {
 		}
 	}
 
-	private static void awaitWork(ConfigurableApplicationContext application) {
-		await().atMost(BOUND).until(() -> application.getBean(LeaderElections.class).isLeader("boss"));
+	private void awaitWork(ConfigurableApplicationContext application) {
+		await().atMost(BOUND).until(() -> application.getBean(LeaderElections.class).isLeader(this.boss));
 		await().atMost(BOUND).until(() -> application.getBean(Jobs.class).nights().get() > 0);
 	}
 
 	private ConfigurableApplicationContext start(String... arguments) {
-		Stream<String> inherited = Stream.of("spring.cloud.zookeeper.connect-string", "roster.locks.client.urls")
-			.map((property) -> "--" + property + "=" + this.environment.getRequiredProperty(property));
-		return new SpringApplicationBuilder(BikesApplication.class, Jobs.class).web(WebApplicationType.NONE)
-			.properties("roster.locks.leader-election.locks=boss", "spring.application.name=bikes")
-			.run(Stream.concat(inherited, Stream.of(arguments)).toArray(String[]::new));
+		// Another name for the configuration files leaves out those of the lock service.
+		return new SpringApplicationBuilder(Jobs.class).web(WebApplicationType.NONE)
+			.properties("spring.config.name=bikes", "spring.application.name=bikes",
+					"roster.locks.client.urls=" + this.url, "roster.locks.leader-election.locks=" + this.boss)
+			.run(arguments);
 	}
 
 	@EnableScheduling
+	@ImportAutoConfiguration({ LockClientAutoConfiguration.class, WithLockAutoConfiguration.class,
+			LeaderElectionAutoConfiguration.class })
 	static class Jobs {
 
 		private final AtomicInteger ticks = new AtomicInteger();

@@ -1,4 +1,4 @@
-package io.roster.testing;
+package io.roster.lockservice;
 
 import java.net.URI;
 import java.time.Clock;
@@ -30,14 +30,14 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.boot.test.util.TestPropertyValues;
@@ -56,10 +56,9 @@ import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 import static org.awaitility.Awaitility.await;
 
 /** Locked tasks beside other tasks, and during an outage of the lock service. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE,
-		properties = "spring.cloud.zookeeper.enabled=false")
-@EmbeddedRoster
+@ExtendWith(SharedReplicas.Resolver.class)
 @ExtendWith(OutputCaptureExtension.class)
+@ResourceLock(Resources.SYSTEM_OUT)
 @Tag("slow")
 class LockedTasksTests {
 
@@ -73,16 +72,16 @@ class LockedTasksTests {
 
 	private final List<AnnotationConfigApplicationContext> instances = new ArrayList<>();
 
-	@Value("${roster.locks.client.urls}")
 	private URI url;
 
-	@Autowired
 	private LockClient locks;
 
 	private TcpProxy network;
 
 	@BeforeEach
-	void connect() {
+	void connect(SharedReplicas shared) {
+		this.url = shared.ofTheTasks().url();
+		this.locks = shared.ofTheTasks().client("test");
 		this.network = new TcpProxy(this.url.getAuthority());
 	}
 
@@ -90,6 +89,7 @@ class LockedTasksTests {
 	void stop() {
 		this.network.mend();
 		this.instances.forEach(AnnotationConfigApplicationContext::close);
+		this.locks.close();
 		this.network.close();
 	}
 
@@ -142,7 +142,7 @@ class LockedTasksTests {
 	void aTaskThatIsOnlyLockedWarnsOnce(Class<?> task, CapturedOutput output) {
 		var instance = start(Service.class, task);
 		instance.getBean(Service.class).work();
-		assertThat(output).doesNotContain("is only locked");
+		assertThat(output).doesNotContain("Service.work is only locked");
 		Runnable scheduled = scheduler(instance).received.get(0);
 		scheduled.run();
 		scheduled.run();
@@ -282,7 +282,7 @@ class LockedTasksTests {
 		}
 		this.runs.clear();
 		scheduler(instance).fire("delegate");
-		assertThat(output).doesNotContain("is only locked");
+		assertThat(output).doesNotContain("Service.work is only locked");
 		instance.getBean(LockClient.class).standBy();
 		scheduler(instance).fire("delegate");
 		assertThat(this.runs).hasSize(1);

@@ -1,5 +1,6 @@
-package io.roster.testing;
+package io.roster.lockservice;
 
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -17,15 +18,15 @@ import io.roster.locks.spring.LockClientAutoConfiguration;
 import io.roster.locks.spring.WithLock;
 import io.roster.locks.spring.WithLockAutoConfiguration;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import reactor.core.publisher.Mono;
 
 import org.springframework.beans.factory.annotation.Autowired;
-import org.springframework.beans.factory.annotation.Value;
-import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.cloud.context.scope.refresh.RefreshScope;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
@@ -47,10 +48,8 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 /** A locked task runs once for each time that it is due. */
-@SpringBootTest(webEnvironment = SpringBootTest.WebEnvironment.NONE,
-		properties = "spring.cloud.zookeeper.enabled=false")
-@EmbeddedRoster
-class ScheduledTasksTests {
+@ExtendWith(SharedReplicas.Resolver.class)
+class TaskOccurrencesTests {
 
 	private static final Instant START = Instant.parse("2020-01-01T00:00:00Z");
 
@@ -60,15 +59,20 @@ class ScheduledTasksTests {
 
 	private final List<AnnotationConfigApplicationContext> instances = new ArrayList<>();
 
-	@Value("${roster.locks.client.urls}")
-	private String urls;
+	private URI url;
 
-	@Autowired
 	private LockClient locks;
+
+	@BeforeEach
+	void connect(SharedReplicas shared) {
+		this.url = shared.ofTheTasks().url();
+		this.locks = shared.ofTheTasks().client("test");
+	}
 
 	@AfterEach
 	void stop() {
 		this.instances.forEach(AnnotationConfigApplicationContext::close);
+		this.locks.close();
 	}
 
 	/** Each instance has its own clock, falls behind at random, and may restart. */
@@ -158,7 +162,7 @@ class ScheduledTasksTests {
 	void aRefreshedBeanRunsByItsNewCronOnARealScheduler() {
 		try (var instance = new AnnotationConfigApplicationContext()) {
 			TestPropertyValues
-				.of("roster.locks.client.urls=" + this.urls, "job=" + this.name, "cron=@yearly",
+				.of("roster.locks.client.urls=" + this.url, "job=" + this.name, "cron=@yearly",
 						"spring.application.name=shop")
 				.applyTo(instance);
 			instance.register(RefreshScope.class, Export.class, LockClientAutoConfiguration.class,
@@ -224,7 +228,7 @@ class ScheduledTasksTests {
 		var instance = new AnnotationConfigApplicationContext();
 		this.instances.add(instance);
 		TestPropertyValues
-			.of("roster.locks.client.urls=" + this.urls, "job=" + this.name, "spring.application.name=shop")
+			.of("roster.locks.client.urls=" + this.url, "job=" + this.name, "spring.application.name=shop")
 			.and(properties)
 			.applyTo(instance);
 		instance.registerBean(ManualScheduler.class, () -> new ManualScheduler(clock));
