@@ -25,6 +25,11 @@ public final class TestCertificates {
 
 	private static final char[] PASSWORD = "test-only".toCharArray();
 
+	/** Saves time in a short-lived JVM, and on a password that protects nothing. */
+	private static final List<String> QUICK_KEYTOOL = List.of("-J-XX:TieredStopAtLevel=1", "-J-XX:+UseSerialGC",
+			"-J-Dkeystore.pkcs12.keyPbeIterationCount=1", "-J-Dkeystore.pkcs12.certPbeIterationCount=1",
+			"-J-Dkeystore.pkcs12.macIterationCount=1");
+
 	private final Path file;
 
 	private final KeyStore keys;
@@ -90,7 +95,8 @@ public final class TestCertificates {
 	private static void keytool(Path file, Stream<String> options) throws IOException {
 		Path log = file.resolveSibling("log");
 		List<String> command = Stream
-			.of(Stream.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()), options,
+			.of(Stream.of(Path.of(System.getProperty("java.home"), "bin", "keytool").toString()),
+					QUICK_KEYTOOL.stream(), options,
 					Stream.of("-storetype", "PKCS12", "-keystore", file.toString(), "-storepass", new String(PASSWORD)))
 			.flatMap((part) -> part)
 			.toList();
