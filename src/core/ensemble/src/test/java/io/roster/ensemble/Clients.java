@@ -29,7 +29,10 @@ public final class Clients {
 	public static ZooKeeper connect(String connectString, ZKClientConfig config) throws IOException {
 		ZooKeeper client = new ZooKeeper(connectString, (int) SESSION.toMillis(), (event) -> {
 		}, config);
-		Awaitility.await().atMost(Duration.ofSeconds(30)).until(() -> client.getState().isConnected());
+		Awaitility.await()
+			.atMost(Duration.ofSeconds(30))
+			.pollInterval(Duration.ofMillis(10))
+			.until(() -> client.getState().isConnected());
 		return client;
 	}
 

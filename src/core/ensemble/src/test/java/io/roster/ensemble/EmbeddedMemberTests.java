@@ -82,6 +82,7 @@ class EmbeddedMemberTests {
 	/** ZooKeeper 3.10's own timer takes the hours for milliseconds. */
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void oldSnapshotsAreDeletedAtTheStartAndNotAllTheTime() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.data, FreePorts.next());
 		String address = "127.0.0.1:" + config.client().port();

@@ -34,6 +34,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Three members and an observer, in processes that are killed and stay off. */
 @Tag("slow")
+@Tag("variant")
 class KilledMembersTests {
 
 	private static final int OBSERVER = 4;

@@ -83,6 +83,7 @@ class MemberProcessTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aServerThatAllowsNoMoreThanSrvrStillHasAStatus() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next())
 			.with("4lw.commands.whitelist", "srvr");
@@ -124,6 +125,7 @@ class MemberProcessTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aMemberRestartsAfterTheEndOfASessionWithManyEphemeralZnodes() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next());
 		Process process = launch(config);
@@ -171,6 +173,7 @@ class MemberProcessTests {
 
 	/** A new process loads classes, and so starts slowly enough to show each step. */
 	@Test
+	@Tag("variant")
 	void aClientThatConnectsDuringTheStartIsAnsweredOrDisconnected() throws Exception {
 		MemberConfig config = MemberConfig.standalone(this.folder.resolve("data"), FreePorts.next());
 		run(write(config));
@@ -215,8 +218,9 @@ class MemberProcessTests {
 	}
 
 	private Process run(Path zooCfg) throws IOException {
-		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
-				System.getProperty("java.class.path"), MemberProcess.class.getName(), zooCfg.toString())
+		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				"-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC", "-cp", System.getProperty("java.class.path"),
+				MemberProcess.class.getName(), zooCfg.toString())
 			.redirectErrorStream(true)
 			.redirectOutput(log().toFile())
 			.start();

@@ -19,12 +19,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 /** No single accident on one of three machines loses an acknowledged write. */
+@Execution(ExecutionMode.CONCURRENT)
 class MemberSupervisorTests {
 
 	@TempDir
@@ -62,6 +65,7 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
+	@Tag("variant")
 	void oneMachineGrowsToThreeAlthoughItGetsTheListLongAfterTheNewMachines() throws Exception {
 		this.machines.startWithListOfOne();
 		this.machines.write(1, Machines.ROOT, "/value");
@@ -76,6 +80,7 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
+	@Tag("variant")
 	void membersThatHaveRunWithoutAVoteCanFormANewEnsemble() {
 		try (Greeter leader = new Greeter(1, this.machines.config(1).servers(), System::nanoTime)) {
 			leader.announce(new Greeting(1, Activity.LEADS, Content.ENSEMBLE, 7), 1);
@@ -206,6 +211,7 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
+	@Tag("variant")
 	void volumesThatReturnOneByOneKeepTheirData() throws Exception {
 		this.machines.install("/value").stop(1, 2, 3);
 		for (int id = 1; id <= 3; id++) {
@@ -231,6 +237,7 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
+	@Tag("variant")
 	void theThirdMemberRunsAloneWithoutTheFilesThatItsRefusalNames() throws Exception {
 		this.machines.install("/value").stop(1, 2, 3);
 		Path list = this.machines.data(3).resolve("roster-members");
@@ -253,6 +260,7 @@ class MemberSupervisorTests {
 
 	@Tag("slow")
 	@Test
+	@Tag("variant")
 	void membersWaitUntilARunningMemberDescribesItsData() throws Exception {
 		this.machines.install("/value").stop(1, 2, 3);
 		this.machines.loseData(3);

@@ -55,6 +55,7 @@ class DataComparisonTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aDifferenceCountsIfTheNewChecksumsArriveLate(@TempDir Path folder) throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(3, folder, LocalEnsemble.FAST)) {
 			int intact = ensemble.followerIds().get(1);
