@@ -91,6 +91,7 @@ class ElectionsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRebuiltEnsembleIsLoggedOnceForAllMirrorsAndIsNoElection() throws Exception {
 		try (LocalEnsemble one = LocalEnsemble.start(1);
 				LogLines log = LogLines.of(Coordination.class);

@@ -110,6 +110,7 @@ class MirrorChangesDuringReadTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void caughtUpCompletesIfTheLastRoundLosesTheConnection() throws Exception {
 		Mirror mirror = holdLastRound(MirrorOptions.withData());
 		writer.create().forPath(this.root + "/late");

@@ -80,6 +80,7 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void nodesThatGrewDuringAnOutageBreakTheConnectionAtMostTwice() throws Exception {
 		createWithData("/grown", 100, 20_000);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
@@ -116,6 +117,7 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aNodeCreatedWhileTheTreeIsMeasuredIsMeasuredToo() throws Exception {
 		createWithData("/busy", 200, 20_000);
 		// The deepest node is read last, after the two oversized answers.
@@ -254,6 +256,7 @@ class MirrorLargeAnswersTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anOversizedChildListThatCannotBeMeasuredIsTriedAfterAPause() throws Exception {
 		AtomicLong now = new AtomicLong();
 		ZKClientConfig smallBuffer = new ZKClientConfig();

@@ -186,6 +186,7 @@ class MirrorOfOwnNodesTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aMissingRootDoesNotMakeTheMirrorStale() throws Exception {
 		Mirror mirror = own();
 		Expect.soon(() -> assertThat(mirror.stale()).isFalse());
@@ -196,6 +197,7 @@ class MirrorOfOwnNodesTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aChrootIsNotPartOfThePaths() throws Exception {
 		this.others.ensurePath("/below" + this.root).get(30, TimeUnit.SECONDS);
 		try (Coordination below = Coordination.connect(ensemble.connectString() + "/below", Clients.SESSION)) {

@@ -61,6 +61,7 @@ class MirrorOfThreeMembersTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theLeaderStopsAndTheMirrorFollowsTheNextOne() throws Exception {
 		try (Coordination coordination = Coordination.connect(ensemble.connectString(), Clients.SESSION);
 				CuratorFramework writer = new ObservedHandles(false).client(ensemble.connectString(),

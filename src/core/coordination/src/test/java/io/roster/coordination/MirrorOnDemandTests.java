@@ -225,6 +225,7 @@ class MirrorOnDemandTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aPartCreatedDuringAFullReadIsNotMistakenForDataLoss() throws Exception {
 		writer.create().creatingParentsIfNeeded().forPath(this.root + "/a/1", Expect.bytes("1"));
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
@@ -249,6 +250,7 @@ class MirrorOnDemandTests {
 
 	/** Events of servers older than 3.9 have no zxid, and so the mirror asks for it. */
 	@Test
+	@Tag("variant")
 	void aWriteToAnUnrequestedNodeIsNotMistakenForDataLoss() throws Exception {
 		this.handles = new ObservedHandles(true);
 		writer.create().forPath(this.root);

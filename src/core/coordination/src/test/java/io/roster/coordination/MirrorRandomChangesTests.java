@@ -27,6 +27,7 @@ import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.data.Stat;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -54,9 +55,19 @@ class MirrorRandomChangesTests {
 		return LongStream.range(0, Long.getLong("mirror.seeds", 2));
 	}
 
+	@Test
+	void mirrorsAgreeWithZooKeeperWhileChangesGoOn() throws Exception {
+		play(0);
+	}
+
 	@ParameterizedTest
 	@MethodSource("seeds")
-	void mirrorsAgreeWithZooKeeperWhileChangesGoOn(long seed) throws Exception {
+	@Tag("variant")
+	void mirrorsAgreeWithZooKeeperInSeveralHistories(long seed) throws Exception {
+		play(seed);
+	}
+
+	private void play(long seed) throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				TcpProxy link = new TcpProxy(ensemble.connectString());
 				CuratorFramework writer = new ObservedHandles(false).client(ensemble.connectString(), BOUND)) {

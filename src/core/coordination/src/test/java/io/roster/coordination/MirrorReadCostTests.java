@@ -10,11 +10,13 @@ import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The cost of a change does not depend on how many nodes there are. */
+@Tag("slow")
 class MirrorReadCostTests {
 
 	/** No heartbeats, so that every request is counted for what it is. */

@@ -60,6 +60,7 @@ class OldClientJarsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anOlderJuteIsRejectedWithoutSpring() throws Exception {
 		assertThat(run(MirrorProgram.class, 1, "zookeeper-jute"))
 			.contains("zookeeper " + Version.getVersion() + " and zookeeper-jute 3.8.");

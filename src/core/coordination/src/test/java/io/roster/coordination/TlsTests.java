@@ -111,6 +111,7 @@ class TlsTests {
 
 	/** The address 127.0.0.1 has the name localhost. */
 	@Test
+	@Tag("variant")
 	void aCertificateForAnAddressNeedsNoNameOfTheAddress() throws Exception {
 		TestCertificates byAddress = TestCertificates.create(folder, "by-address", "-ext", "san=ip:127.0.0.1");
 		serverContext.set(byAddress.context(client));
@@ -185,6 +186,7 @@ class TlsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theCauseOfATlsFailureIsDiagnosedAndLoggedOnce() {
 		TestCertificates elsewhere = TestCertificates.create(folder, "elsewhere", "-ext", "san=dns:elsewhere.example");
 		try (LogLines log = LogLines.of(Coordination.class);

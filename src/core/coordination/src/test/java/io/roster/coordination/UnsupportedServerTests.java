@@ -20,6 +20,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * ZooKeeper 3.5 rejects {@code addWatch} as unimplemented, and closes the connection.
  */
 @Tag("slow")
+@Tag("variant")
 class UnsupportedServerTests {
 
 	@Test

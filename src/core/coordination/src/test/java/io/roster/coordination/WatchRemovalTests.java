@@ -48,7 +48,10 @@ class WatchRemovalTests {
 	void closedMirrorsLeaveNoErrorAndNoWatcherAndKeepOtherWatches(boolean old) throws Exception {
 		Process server = startServer(old);
 		try {
-			await().atMost(BOUND).ignoreExceptions().until(() -> ask("srvr").contains("Mode: standalone"));
+			// ZooKeeper may never answer a command that arrives while it starts.
+			await().atMost(BOUND)
+				.ignoreExceptions()
+				.until(() -> ask("srvr", Duration.ofSeconds(2)).contains("Mode: standalone"));
 			// ZooKeeper can log an error for a command that arrives while it starts.
 			int startLength = Files.readString(log()).length();
 			assertThat(ask("srvr").contains("version: 3.8.")).isEqualTo(old);
@@ -168,8 +171,12 @@ class WatchRemovalTests {
 	}
 
 	private String ask(String command) throws IOException {
+		return ask(command, Duration.ofSeconds(30));
+	}
+
+	private String ask(String command, Duration timeout) throws IOException {
 		try (Socket socket = new Socket("127.0.0.1", this.port)) {
-			socket.setSoTimeout(30_000);
+			socket.setSoTimeout((int) timeout.toMillis());
 			socket.getOutputStream().write(command.getBytes(StandardCharsets.US_ASCII));
 			return new String(socket.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 		}
