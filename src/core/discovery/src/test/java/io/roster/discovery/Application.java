@@ -26,6 +26,8 @@ public final class Application implements AutoCloseable {
 
 	public static final Duration BOUND = Duration.ofSeconds(30);
 
+	private static final Duration POLL_INTERVAL = Duration.ofMillis(20);
+
 	public final Coordination coordination;
 
 	public final Mirror mirror;
@@ -74,7 +76,9 @@ public final class Application implements AutoCloseable {
 	/** Waits until it has read what is there, and what it registers is sent at once. */
 	public Application ready() {
 		this.directory.readFromEnsemble().orTimeout(BOUND.toSeconds(), java.util.concurrent.TimeUnit.SECONDS).join();
-		await().atMost(BOUND).until(() -> this.registrars.stream().allMatch((mirror) -> mirror.handle() != null));
+		await().atMost(BOUND)
+			.pollInterval(POLL_INTERVAL)
+			.until(() -> this.registrars.stream().allMatch((mirror) -> mirror.handle() != null));
 		return this;
 	}
 
@@ -93,7 +97,7 @@ public final class Application implements AutoCloseable {
 	}
 
 	public void awaitIds(String service, String... ids) {
-		await().atMost(BOUND).untilAsserted(() -> {
+		await().atMost(BOUND).pollInterval(POLL_INTERVAL).untilAsserted(() -> {
 			assertThat(this.directory.instances(service).stale()).isFalse();
 			assertThat(ids(service)).containsExactly(ids);
 		});

@@ -26,8 +26,18 @@ class CombinedFaultsTests {
 
 	@Test
 	void randomFaultsDoNotFailNoticeablyMoreRequestsThanWithRoundRobin() {
+		compareWithRoundRobin(30);
+	}
+
+	@Test
+	@Tag("variant")
+	void randomFaultsDoNotFailNoticeablyMoreRequestsInManyHistories() {
+		compareWithRoundRobin(HISTORIES);
+	}
+
+	private static void compareWithRoundRobin(int histories) {
 		SoftAssertions all = new SoftAssertions();
-		for (long seed = 0; seed < HISTORIES; seed++) {
+		for (long seed = 0; seed < histories; seed++) {
 			History history = History.random(seed);
 			List<Result> roster = Playback.withRoster(history).playAll();
 			List<Result> oracle = Playback.withRoundRobin(history, null).playAll();

@@ -13,12 +13,15 @@ import static org.assertj.core.api.Assertions.within;
 
 /**
  * The promise of the load balancer in seeded situations: it is never worse than weighted
- * round robin. {@code -Dbalance.scale=10} plays ten times as many.
+ * round robin. This class plays a tenth of the situations, and
+ * {@link RandomServicesFullSizeTests} plays all.
  */
 @Tag("slow")
 class RandomServicesTests {
 
-	private static final int SCALE = Integer.getInteger("balance.scale", 1);
+	long countSeeds(int situations) {
+		return situations / 10;
+	}
 
 	@Test
 	void noMoreRequestsFailThanByWeightedRoundRobin() {
@@ -117,9 +120,9 @@ class RandomServicesTests {
 	}
 
 	/** Plays all seeds, and reports all that fail. */
-	private static void play(int situations, LongConsumer situation) {
+	private void play(int situations, LongConsumer situation) {
 		List<AssertionError> failures = new ArrayList<>();
-		for (long seed = 0; seed < (long) situations * SCALE; seed++) {
+		for (long seed = 0; seed < countSeeds(situations); seed++) {
 			try {
 				situation.accept(seed);
 			}

@@ -197,9 +197,13 @@ class SickInstanceTests {
 		});
 	}
 
-	/** Plays ten seeds, each after some healthy seconds or none. */
-	private static void play(int weightOfOthers, double latency, Consumer<Simulation> situation) {
-		for (int seed = 0; seed < 10; seed++) {
+	int countSeeds() {
+		return 2;
+	}
+
+	/** Plays each seed after some healthy seconds or none. */
+	private void play(int weightOfOthers, double latency, Consumer<Simulation> situation) {
+		for (int seed = 0; seed < countSeeds(); seed++) {
 			Simulation service = new Simulation(seed);
 			for (int i = 0; i < 4; i++) {
 				service.server((i < 3) ? weightOfOthers : 1, latency);

@@ -230,6 +230,7 @@ class DirectoryOnDemandTests {
 
 	/** Of a service that has no node below the other root, that mirror reads nothing. */
 	@Test
+	@Tag("variant")
 	void aServiceIsNotEmptyBecauseTheEnsembleIsSilent() throws Exception {
 		this.proxy.keepAnswers();
 		CompletableFuture<Void> read = this.directory.read("shipsvc");
@@ -244,6 +245,7 @@ class DirectoryOnDemandTests {
 
 	/** The mirror takes the events of the two nodes while an earlier change waits. */
 	@Test
+	@Tag("variant")
 	void aServiceWhoseOnlyNodeIsReplacedWhileItIsReadIsNeverEmpty() throws Exception {
 		assertThat(this.directory.read("bikesvc")).succeedsWithin(Application.BOUND);
 		Mirror names = this.coordination.mirror(this.base + "/servers", MirrorOptions.namesOnly());
@@ -261,6 +263,7 @@ class DirectoryOnDemandTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theFirstListsWaitForBothLayouts() throws Exception {
 		this.proxy.cut();
 		Mirror late = this.coordination.mirror(this.base + "/services", Layout.CURATOR.onDemand());
@@ -279,6 +282,7 @@ class DirectoryOnDemandTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aLayoutThatIsRefusedIsNotWaitedFor() throws Exception {
 		ACL somebodyElse = new ACL(Perms.ALL, new Id("digest", "somebody:else"));
 		this.stranger.create().withACL(List.of(somebodyElse)).forPath(this.base + "/refused");

@@ -171,6 +171,7 @@ class DirectorySnapshotTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void instancesOfALayoutThatIsNotReadAnyMoreAreForgotten() throws Exception {
 		save(Instant.now(), instance("bikesvc0000000001", 80), Nodes.curator("bikesvc", "plain", 2, 81, null));
 		this.proxy.cut();
@@ -181,6 +182,7 @@ class DirectorySnapshotTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aRestoredSuspectStaysASuspectUntilItsZnodeIsFound() throws Exception {
 		this.application.register("bikesvc", 80);
 		this.application.awaitIds("bikesvc", "bikesvc0000000000");

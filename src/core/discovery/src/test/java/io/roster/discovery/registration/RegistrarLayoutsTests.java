@@ -178,6 +178,7 @@ class RegistrarLayoutsTests {
 
 	/** By a mirror of the own nodes, which shows no node of an earlier process. */
 	@Test
+	@Tag("variant")
 	void inCuratorsLayoutAloneAnInstanceWaitsForItsNameAndComesBackUnderIt() throws Exception {
 		this.stranger.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(path("one"));
 		Mirror own = this.application.coordination.mirror(this.services, MirrorOptions.ownNodes());

@@ -230,6 +230,7 @@ class RegistrarOutageTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void closingWithoutConnectionDoesNotWaitAndTheNodeGoesWithTheSession() {
 		Application brief = new Application(this.proxy.connectString(), this.root, BRIEF).ready();
 		Duration confirmationTimeout = Duration.ofSeconds(3);
@@ -251,6 +252,7 @@ class RegistrarOutageTests {
 
 	/** The mirror is stale, as without a connection, but the ensemble is there. */
 	@Test
+	@Tag("variant")
 	void closingWhileTheRootIsReadAgainWaitsUntilTheNodeIsGone() throws Exception {
 		Registrar patient = registrar(this.application, Duration.ofDays(1));
 		patient.register("bikesvc", InstanceData.at("127.0.0.1", 8790));
@@ -267,6 +269,7 @@ class RegistrarOutageTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void closingWhileAnswersStallIsBounded() {
 		Registrar brief = registrar(this.application, Duration.ofSeconds(5));
 		brief.register("bikesvc", InstanceData.at("127.0.0.1", 8790));
@@ -278,6 +281,7 @@ class RegistrarOutageTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aConnectionThatStallsBeyondTheSessionTimeoutLeadsToOneNewZnode() {
 		Application brief = new Application(this.proxy.connectString(), this.root, BRIEF).ready();
 		try (brief) {
@@ -296,6 +300,7 @@ class RegistrarOutageTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("variant")
 	void inBothLayoutsACreateWhoseAnswerIsLostMakesOneNode(boolean follows) throws Exception {
 		this.root += "-" + follows;
 		String services = this.root + "-services";
@@ -383,6 +388,7 @@ class RegistrarOutageTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRestartThatOutlivesTheSessionEndsWithOneNewNode() {
 		Application brief = new Application(this.ensemble.connectString(), this.root, BRIEF).ready();
 		try (brief) {
@@ -404,18 +410,20 @@ class RegistrarOutageTests {
 
 	@Test
 	void anEmptiedEnsembleIsFilledAgain() {
-		Registration registration = this.application.register("bikesvc", 8790);
-		this.application.register("carsvc", 8791);
-		String revision = this.application.directory.instances("bikesvc").revision();
-		this.ensemble.stop(1);
-		this.ensemble.start(1, true);
-		await().atMost(SESSION.plus(Application.BOUND)).untilAsserted(() -> {
-			assertThat(this.application.directory.instances("bikesvc").stale()).isFalse();
-			assertThat(this.application.directory.instances("bikesvc").revision()).isNotEqualTo(revision);
-			assertThat(this.application.ids("bikesvc")).hasSize(1)
-				.isEqualTo(registration.registeredAs().stream().toList());
-			assertThat(this.application.ids("carsvc")).hasSize(1);
-		});
+		// After a data loss, a client is refused until its session ends.
+		try (Application brief = new Application(this.proxy.connectString(), this.root, BRIEF).ready()) {
+			Registration registration = brief.register("bikesvc", 8790);
+			brief.register("carsvc", 8791);
+			String revision = brief.directory.instances("bikesvc").revision();
+			this.ensemble.stop(1);
+			this.ensemble.start(1, true);
+			await().atMost(BRIEF.plus(Application.BOUND)).untilAsserted(() -> {
+				assertThat(brief.directory.instances("bikesvc").stale()).isFalse();
+				assertThat(brief.directory.instances("bikesvc").revision()).isNotEqualTo(revision);
+				assertThat(brief.ids("bikesvc")).hasSize(1).isEqualTo(registration.registeredAs().stream().toList());
+				assertThat(brief.ids("carsvc")).hasSize(1);
+			});
+		}
 	}
 
 	private static Registrar registrar(Application application, Duration confirmationTimeout) {

@@ -108,6 +108,7 @@ class RegistrarOverrideTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void concurrentWritesByOperatorAndApplicationAreBothKept() throws Exception {
 		for (int i = 0; i < 20; i++) {
 			InstanceStatus status = (i % 2 == 0) ? InstanceStatus.DRAINING : InstanceStatus.UP;

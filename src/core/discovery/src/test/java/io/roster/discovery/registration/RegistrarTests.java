@@ -44,6 +44,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -57,6 +59,7 @@ import static org.awaitility.Awaitility.await;
  */
 @ParameterizedClass
 @ValueSource(booleans = { true, false })
+@Execution(ExecutionMode.CONCURRENT)
 class RegistrarTests {
 
 	private static LocalEnsemble ensemble;
@@ -106,6 +109,7 @@ class RegistrarTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void theRootOfTheEnsembleMayHaveTheInstances() {
 		this.root = "/";
 		String service = "at-the-root-" + this.follows;
@@ -275,6 +279,7 @@ class RegistrarTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aZnodeThatIsDeletedLongAfterItsCreateReturns() throws Exception {
 		this.application.register("bikesvc", 1);
 		String path = this.root + "/bikesvc0000000000";
@@ -297,6 +302,7 @@ class RegistrarTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void hundredsOfInstancesRegisterAgainAfterTheRootIsDeleted() throws Exception {
 		Application other = application();
 		List<Registration> all = IntStream.range(0, 200)
@@ -327,6 +333,7 @@ class RegistrarTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aChangeReachesOnlyItsOwnRegistration() throws Exception {
 		int registrations = 100;
 		int changes = 30;
@@ -398,6 +405,7 @@ class RegistrarTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aRejectedCreateOfTheParentIsRetriedUntilItSucceeds() throws Exception {
 		String parent = this.root.substring(0, this.root.lastIndexOf('/'));
 		this.stranger.create().withMode(CreateMode.EPHEMERAL).forPath(parent);
