@@ -14,6 +14,7 @@ import io.roster.locks.Deadlock;
 import io.roster.locks.deadlock.WaitLine.Owner;
 import io.roster.locks.deadlock.WaitLine.QueueEntry;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -21,16 +22,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Random queues have the deadlocks that a search finds which plays them to their ends in
- * every order. The seed stands in the name.
+ * every order.
  */
 @Tag("slow")
 class WaitGraphSearchTests {
 
 	private static final int GRAPHS = 4000;
 
+	@Test
+	void randomQueuesHaveTheDeadlocksThatASearchFinds() {
+		compareWithSearch(1);
+	}
+
 	@ParameterizedTest(name = "seed {0}")
-	@ValueSource(longs = { 1, 2, 20_261_123 })
-	void randomQueuesHaveTheDeadlocksThatASearchFinds(long seed) {
+	@ValueSource(longs = { 2, 20_261_123 })
+	@Tag("variant")
+	void furtherQueuesHaveTheDeadlocksThatASearchFinds(long seed) {
+		compareWithSearch(seed);
+	}
+
+	private static void compareWithSearch(long seed) {
 		Random random = new Random(seed);
 		int deadlocks = 0;
 		int alone = 0;

@@ -13,6 +13,7 @@ import io.roster.locks.contract.Results;
 import org.apache.curator.framework.recipes.locks.InterProcessLock;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
 import org.apache.curator.framework.recipes.locks.InterProcessReadWriteLock;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -21,6 +22,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Curator's recipes ignore the nodes of the other kind, so they hold an undeclared lock
  * from the end of its queue. No lease is granted meanwhile.
  */
+@Tag("slow")
 class CuratorOtherKindTests extends AbstractReplicasTests {
 
 	private final UUID holder = UUID.randomUUID();

@@ -16,6 +16,7 @@ import io.roster.locks.Place;
 import io.roster.locks.ReleaseResult;
 import io.roster.locks.contract.Results;
 import org.apache.curator.framework.recipes.locks.InterProcessMutex;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -87,6 +88,7 @@ class CuratorQueueTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aFindOrReleaseWithTheNameOfACuratorNodeDoesNotTouchIt() throws Exception {
 		CuratorTurn turn = new CuratorTurn(mutex());
 		turn.begun().get(30, TimeUnit.SECONDS);

@@ -168,6 +168,7 @@ class DeadlocksTests extends AbstractReplicasTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void waiterWithARecreatedNodeIsRefusedInACycleThatAnotherOwnerHasClosed() throws Exception {
 		TestReplica.get(this.b.locks.acquire(holding("ann", this.lock)));
 		TestReplica.get(this.b.locks.acquire(holding("ben", OTHER)));

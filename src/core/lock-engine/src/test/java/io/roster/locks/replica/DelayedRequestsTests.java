@@ -60,6 +60,7 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void shortAnswerTimeoutLimitsTheDelay() throws Exception {
 		Duration due = DelayedRequests.MAX_DELAY.dividedBy(4);
 		try (TestReplica hasty = TestReplica.start(this.ensemble, TestReplica.options(due, LockLimits.defaults()))) {
@@ -78,12 +79,14 @@ class DelayedRequestsTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void cancelledDelayedRequestCreatesNoLease() throws Exception {
 		assertThat(this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG).cancel(false)).isTrue();
 		assertOnlyTheFirstLeaseIsThere();
 	}
 
 	@Test
+	@Tag("variant")
 	void stoppingReplicaRefusesDelayedRequests() {
 		CompletableFuture<AcquireResult> acquired = this.a.acquire(this.lock, this.meanwhile, TestReplica.LONG);
 		this.a.locks.close();

@@ -27,6 +27,7 @@ class DistantReplicaTests {
 	private final List<Lease> keptLeases = new CopyOnWriteArrayList<>();
 
 	@Test
+	@Tag("variant")
 	void startsAndReconnectsUnderLoad() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				TcpProxy link = new TcpProxy(ensemble.connectString());

@@ -61,6 +61,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void holderIsNotifiedOfALeaseEndThatItsDisconnectedReplicaMissed() throws Exception {
 		UUID other = UUID.randomUUID();
 		this.a.held(this.lock, this.lease);
@@ -134,6 +135,7 @@ class ExpiryTests extends AbstractReplicasTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void anExpiryThatTheEnsembleRefusesIsTriedAgainAndLoggedOnce() throws Exception {
 		Logger logger = Loggers.of(StoreReplyHandler.class);
 		ListAppender<ILoggingEvent> log = new ListAppender<>();
@@ -160,6 +162,7 @@ class ExpiryTests extends AbstractReplicasTests {
 	/** From then on, TTLs stand still. */
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void disconnectEventHasTheTimeSinceTheLastContact() throws Exception {
 		Duration silence = Duration.ofMillis(1_500);
 		BlockingQueue<StoreEvent> events = new LinkedBlockingQueue<>();

@@ -199,6 +199,7 @@ class FloorKeeperTests {
 
 	@ParameterizedTest
 	@CsvSource({ "true, true, 3", "true, false, 3", "false, true, 2", "false, false, 1" })
+	@Tag("slow")
 	void theOldestLeaseDecidesWhichBasesAreKept(boolean keepsOlder, boolean keepsNewer, int bases) throws Exception {
 		UUID newer = UUID.randomUUID();
 		TestReplica first = start();
@@ -258,6 +259,7 @@ class FloorKeeperTests {
 	 */
 	@ParameterizedTest
 	@CsvSource({ "0, 0", "3, 3", "3, 0", "30000, 30000" })
+	@Tag("slow")
 	void aLeaseInDataWithoutAFloorKeepsItsTokenAndTheNextTokenIsGreater(int epochOfLease, int epoch) throws Exception {
 		UUID waiter = UUID.randomUUID();
 		long token = ((long) epochOfLease << 48) + storeQueueWithoutFloor(waiter);
@@ -301,6 +303,7 @@ class FloorKeeperTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aRefusedRaiseStopsNoLockAndIsRepeated() throws Exception {
 		TestReplica first = start();
 		long before = token(first.held("lock", this.holder));

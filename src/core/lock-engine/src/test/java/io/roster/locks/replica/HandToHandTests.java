@@ -20,6 +20,7 @@ import io.roster.locks.ReleaseResult;
 import io.roster.locks.contract.Results;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -160,6 +161,7 @@ class HandToHandTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aReleaseWhoseDeleteIsLostCountsAgainUntilItIsSentAgain() throws Exception {
 		this.a.held(this.lock, this.first);
 		CompletableFuture<AcquireResult> next = waiter(this.a, this.second, 2);

@@ -132,6 +132,7 @@ class HiddenNodesTests extends AbstractReplicasTests {
 	 * The waiter's event arrives during the read, and so reveals no gap in the numbers.
 	 */
 	@Test
+	@Tag("variant")
 	void aWaiterBehindAHiddenNodeWaitsIfBothComeWhileTheQueuesAreRead() throws Exception {
 		this.mutex.release();
 		UUID first = UUID.randomUUID();

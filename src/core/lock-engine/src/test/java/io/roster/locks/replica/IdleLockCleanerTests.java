@@ -100,6 +100,7 @@ class IdleLockCleanerTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void ofManyIdleLocksTheOldestAreRemovedAtOnce() throws Exception {
 		List<CompletableFuture<?>> used = new ArrayList<>();
 		for (int i = 0; i < IdleLockCleaner.MAX_IDLE_LOCKS + 100; i++) {

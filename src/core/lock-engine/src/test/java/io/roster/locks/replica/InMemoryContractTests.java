@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Tag;
 
 /** The contract, kept by one replica on an ensemble in memory. */
 @Tag("slow")
+@Tag("variant")
 class InMemoryContractTests extends WholeContract {
 
 	private static final ZooKeeperLocks locks = MemoryLocks.over(new MemoryEnsemble());

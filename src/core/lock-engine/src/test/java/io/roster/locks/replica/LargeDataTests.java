@@ -80,6 +80,7 @@ class LargeDataTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void afterLostReadsManyZnodesAreReadTogetherAgain() throws Exception {
 		for (int i = 0; i < COUNT; i++) {
 			this.raw.create().creatingParentsIfNeeded().forPath("/locks/lock-" + i);
@@ -109,6 +110,7 @@ class LargeDataTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void largeZnodesBehindSmallOnesAreRead() throws Exception {
 		List<String> paths = IntStream.range(0, 16).mapToObj((i) -> "/locks/lock-%02d".formatted(i)).toList();
 		for (String path : paths) {

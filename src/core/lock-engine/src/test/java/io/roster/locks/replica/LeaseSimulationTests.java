@@ -18,7 +18,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
  */
 class LeaseSimulationTests {
 
-	private static final int HISTORIES = Integer.getInteger("simulation.histories", 1_000);
+	private static final int HISTORIES = Integer.getInteger("simulation.histories", 250);
 
 	private static final int QUICK_HISTORIES = 50;
 

@@ -25,6 +25,7 @@ class LockQuotaTests extends AbstractReplicasTests {
 	private static final int TOGETHER = 100;
 
 	@Test
+	@Tag("variant")
 	void aReplicaConnectsAgainHoweverManyLongNamesItsClientsUse() throws Exception {
 		List<AcquireResult> results = new ArrayList<>();
 		for (int i = 0; i < 18; i++) {

@@ -30,6 +30,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Queues so long that nothing may be done for each place under the lock. */
 @Isolated("looks at the heap of the whole JVM")
 @Tag("slow")
+@Tag("variant")
 class LongQueuesTests extends AbstractReplicasTests {
 
 	private static final int HOLDERS = 3_000;

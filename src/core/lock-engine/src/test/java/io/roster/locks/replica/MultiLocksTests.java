@@ -151,6 +151,7 @@ class MultiLocksTests extends AbstractReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void lockStaysUsableIfALeaseIsReleasedWhileItsExpiryIsLost() throws Exception {
 		held(this.b, this.lease);
 		this.a.awaitPlaces(this.lock, 1);

@@ -37,6 +37,7 @@ class RolledBackEnsembleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aReplicaThatStartsAfterTheRollbackOfThreeMembersGrantsGreaterTokens() throws Exception {
 		rollBackWithoutAReplica(3);
 	}
@@ -87,6 +88,7 @@ class RolledBackEnsembleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRunningReplicaNeedsNoClock() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(3, this.disks, LocalEnsemble.FAST);
 				TestReplica replica = TestReplica.start(ensemble, TestReplica.patient(), Duration.ofSeconds(3))) {

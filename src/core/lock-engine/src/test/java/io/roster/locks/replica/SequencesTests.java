@@ -85,8 +85,19 @@ class SequencesTests extends AbstractReplicasTests {
 	}
 
 	@ParameterizedTest(name = "seed {0}")
-	@ValueSource(longs = { 1, 2, 3, 7, 20_261_122, 4_294_967_311L })
+	@ValueSource(longs = { 1, 2 })
 	void aSequenceGivesTheAnswersAndTheQueuesOfTheModelAlsoOfASemaphore(long seed) throws Exception {
+		play(seed);
+	}
+
+	@ParameterizedTest(name = "seed {0}")
+	@ValueSource(longs = { 3, 7, 20_261_122, 4_294_967_311L })
+	@Tag("variant")
+	void furtherSequencesAgreeWithTheModel(long seed) throws Exception {
+		play(seed);
+	}
+
+	private void play(long seed) throws Exception {
 		this.random = new Random(seed);
 		this.waiting.clear();
 		this.leases.clear();
