@@ -274,14 +274,15 @@ class LockClientTests {
 	/** As when the process may not start another thread. */
 	@Test
 	void anErrorInTheHttpClientEndsTheCall() throws InterruptedException {
-		replica(LOCK_HELD);
+		int port = replica(LOCK_HELD).url().getPort();
 		AtomicBoolean isBroken = new AtomicBoolean();
 		ProxySelector before = ProxySelector.getDefault();
 		ProxySelector.setDefault(new ProxySelector() {
 
 			@Override
 			public List<Proxy> select(URI uri) {
-				if (isBroken.get()) {
+				// The clients of concurrent tests use this selector, too.
+				if (isBroken.get() && uri.getPort() == port) {
 					throw new OutOfMemoryError("an error that this test makes");
 				}
 				return List.of(Proxy.NO_PROXY);
@@ -381,8 +382,11 @@ class LockClientTests {
 	@Test
 	@Tag("slow")
 	void aLimitIsARefusalAndNoOutage() {
-		replica(answers(429, "{\"title\":\"Too many requests\",\"detail\":\"100 in a second\"}"));
-		LockClient client = client();
+		replica((exchange) -> {
+			pass(Duration.ofSeconds(6));
+			answers(429, "{\"title\":\"Too many requests\",\"detail\":\"100 in a second\"}").answer(exchange);
+		});
+		LockClient client = frozenClient();
 		assertThatExceptionOfType(LockRefusedException.class).isThrownBy(() -> client.acquire("a"))
 			.withMessageContaining("100 in a second");
 		assertThat(client.isReachable()).isTrue();

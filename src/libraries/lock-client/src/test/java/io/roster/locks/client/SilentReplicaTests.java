@@ -13,6 +13,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -21,6 +23,7 @@ import static org.awaitility.Awaitility.await;
  * Calls to a replica that does not answer. No call times out within these tests.
  */
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class SilentReplicaTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -83,6 +83,7 @@ class ApplicationChangesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void lockedWorkThatEndsAfterItsExecutorIsDestroyedReleasesItsLock(CapturedOutput log) {
 		ExecutorService executor = Executors.newSingleThreadExecutor();
 		try (ScriptedReplica replica = new ScriptedReplica(ScriptedReplica.holds("7"))) {

@@ -25,6 +25,8 @@ import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -43,6 +45,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 // A test that fails between lock and unlock needs no lock any more.
 @SuppressWarnings("LockNotBeforeTry")
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ZookeeperLockRegistryCutTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

@@ -27,6 +27,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -40,6 +42,7 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 // A test that fails between lock and unlock needs no lock any more.
 @SuppressWarnings("LockNotBeforeTry")
 @Tag("slow")
+@Execution(ExecutionMode.CONCURRENT)
 class ZookeeperLockRegistryTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);
