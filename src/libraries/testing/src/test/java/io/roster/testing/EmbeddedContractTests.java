@@ -29,6 +29,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * not apply, because the embedded service asks for no credentials.
  */
 @Tag("slow")
+@Tag("variant")
 class EmbeddedContractTests extends ContractWithoutPrincipals {
 
 	private static final HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
