@@ -144,6 +144,7 @@ class AdviceMatrixTests {
 
 	@ParameterizedTest
 	@MethodSource("callableCells")
+	@Tag("variant")
 	void twoCallsWorkAtOnceWithoutTheLock(Cell cell) {
 		Caller caller = cell.callerIn(this.unlocked);
 		try (PausedWork work = new PausedWork()) {

@@ -16,6 +16,8 @@ import io.roster.fencing.FencedRow;
 import io.roster.fencing.FencingGuard;
 import io.roster.fencing.StaleTokenException;
 import org.assertj.core.api.ThrowingConsumer;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -29,8 +31,18 @@ class FencingGuardTests {
 	private final FencingGuard guard = new FencingGuard();
 
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "MYSQL")
 	void theGuardRejectsStaleTokensAndKeepsResourcesIndependent(Database.Product product) throws Exception {
+		checkAll(product);
+	}
+
+	@Test
+	@Tag("variant")
+	void theGuardRejectsStaleTokensInMySql() throws Exception {
+		checkAll(Database.Product.MYSQL);
+	}
+
+	private void checkAll(Database.Product product) throws Exception {
 		try (Database database = new Database(product);
 				Connection connection = database.connect();
 				Statement statement = connection.createStatement()) {

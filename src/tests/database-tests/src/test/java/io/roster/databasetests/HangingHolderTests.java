@@ -15,6 +15,7 @@ import javax.sql.DataSource;
 
 import io.roster.fencing.FencedRow;
 import io.roster.fencing.FencingGuard;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -49,11 +50,20 @@ class HangingHolderTests {
 
 	private final FencingGuard guard = new FencingGuard(TABLE);
 
-	@ParameterizedTest
-	@CsvSource({ "POSTGRESQL, select pid, select pg_terminate_backend(%d), show statement_timeout",
-			"MARIADB, select id, kill %d, select @@max_statement_time" })
-	void nextHolderGivesUpUntilTheOldTransactionIsEnded(Database.Product product, String runbookQuery, String kill,
-			String setting) throws Exception {
+	@Test
+	void nextHolderGivesUpUntilTheOldTransactionIsEnded() throws Exception {
+		assertGivesUpUntilKilled(Database.Product.POSTGRESQL, "select pid", "select pg_terminate_backend(%d)",
+				"show statement_timeout");
+	}
+
+	@Test
+	@Tag("variant")
+	void nextHolderGivesUpInMariaDb() throws Exception {
+		assertGivesUpUntilKilled(Database.Product.MARIADB, "select id", "kill %d", "select @@max_statement_time");
+	}
+
+	private void assertGivesUpUntilKilled(Database.Product product, String runbookQuery, String kill, String setting)
+			throws Exception {
 		try (Database database = new Database(product); Connection old = database.connect()) {
 			createTable(old);
 			try (ConfigurableApplicationContext shop = run(database.url(), "roster.locks.fencing.table=" + TABLE)) {

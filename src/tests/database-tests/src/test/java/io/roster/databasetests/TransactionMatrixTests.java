@@ -18,6 +18,7 @@ import jakarta.persistence.EntityManager;
 import jakarta.persistence.EntityManagerFactory;
 import org.assertj.core.api.SoftAssertions;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -54,8 +55,18 @@ class TransactionMatrixTests {
 	private boolean snapshotByDefault;
 
 	@ParameterizedTest
-	@EnumSource(names = { "POSTGRESQL", "MYSQL", "MARIADB" })
+	@EnumSource(names = { "POSTGRESQL", "MARIADB" })
 	void noUpdateIsLostInSilence(Database.Product product) throws IOException {
+		checkAll(product);
+	}
+
+	@Test
+	@Tag("variant")
+	void noUpdateIsLostInSilenceInMySql() throws IOException {
+		checkAll(Database.Product.MYSQL);
+	}
+
+	private void checkAll(Database.Product product) throws IOException {
 		this.snapshotByDefault = product != Database.Product.POSTGRESQL;
 		try (Database database = new Database(product);
 				ConfigurableApplicationContext started = Shop.run("roster.test.embedded=true",

@@ -35,10 +35,12 @@ import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.spring.CurrentLock;
 import jakarta.persistence.EntityManager;
+import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -125,8 +127,9 @@ class WithLockTests {
 
 	@AfterEach
 	void noLockIsLeft() {
-		await().atMost(BOUND).until(() -> locks(one).heldLocks().isEmpty() && locks(two).heldLocks().isEmpty());
-		await().atMost(BOUND).until(this::isFree);
+		ConditionFactory soon = await().atMost(BOUND).pollDelay(Duration.ZERO);
+		soon.until(() -> locks(one).heldLocks().isEmpty() && locks(two).heldLocks().isEmpty());
+		soon.until(this::isFree);
 	}
 
 	@ParameterizedTest
@@ -201,6 +204,7 @@ class WithLockTests {
 
 	/** Callers that wait inside of their transactions leave the holder no connection. */
 	@Test
+	@Tag("variant")
 	void moreCallersThanConnectionsEndWithAnError() {
 		try (ConfigurableApplicationContext small = run(lockService(), "spring.datasource.hikari.maximum-pool-size=2",
 				"roster.locks.client.wait=1s")) {
@@ -237,7 +241,7 @@ class WithLockTests {
 	@EnumSource(names = { "IN_CALLERS_TRANSACTION", "ASYNC" })
 	void aTransactionWhoseLockIsLostDoesNotCommit(Kind kind) {
 		assertThatThrownBy(() -> kind.call(one, this.id, (lock) -> {
-			endBehindItsBack(lock);
+			loseUnseen(lock);
 			await().atMost(BOUND).until(() -> !lock.isHeld());
 			return add(one);
 		}).block(BOUND)).isInstanceOf(LeaseLostException.class);
@@ -380,6 +384,7 @@ class WithLockTests {
 
 	@ParameterizedTest
 	@EnumSource(names = { "MONO", "FLUX", "SUSPENDING", "FLOW" })
+	@Tag("variant")
 	void aCallerThatIsCancelledAtAnyTimeLeavesTheLockFree(Kind kind) {
 		double nanos = 5e6;
 		for (int i = 0; i < 60; i++) {
@@ -393,6 +398,7 @@ class WithLockTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aLockThatACancelledCallerHasDroppedIsReleased() {
 		HeldLock kept = grantedAndCancelled("kept-" + this.id);
 		assertThat(grantedAndCancelled("counter-" + this.id).isHeld()).isTrue();
@@ -506,7 +512,7 @@ class WithLockTests {
 		AtomicBoolean wrote = new AtomicBoolean();
 		one.getBean(TransactionTemplate.class).executeWithoutResult((transaction) -> {
 			one.publishEvent(new Shop.Sold(this.id, (lock) -> {
-				endBehindItsBack(lock);
+				loseUnseen(lock);
 				await().atMost(BOUND).until(() -> !lock.isHeld());
 				wrote.set(add(one) == 1);
 				return 0L;
@@ -593,7 +599,7 @@ class WithLockTests {
 			.orElseThrow();
 		assertThat(seen).containsExactly(seen.get(0), false, seen.get(0));
 		assertThatExceptionOfType(LeaseLostException.class).isThrownBy(() -> Kind.MONO.call(one, this.id, (lock) -> {
-			endBehindItsBack(lock);
+			loseUnseen(lock);
 			await().atMost(BOUND).until(() -> !lock.isHeld());
 			return 0L;
 		}).as(transaction::transactional).block(BOUND));

@@ -13,13 +13,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Runs random programs twice: with {@code @WithLock}, and with a {@code LockClient}
- * around the same methods. {@code -Dentities.programs} sets the number of programs.
+ * around the same methods. {@code -Dentities.programs} sets the number of programs of the
+ * variants.
  */
 @Tag("slow")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class DifferentialTests {
 
 	private static final int PROGRAMS = Integer.getInteger("entities.programs", 100);
+
+	private static final int FEW_PROGRAMS = 20;
 
 	@AutoClose
 	private final Store store;
@@ -30,7 +33,17 @@ class DifferentialTests {
 
 	@Test
 	void withoutContentionTheRowsAreEqualAndNothingFails() {
-		for (int seed = 0; seed < PROGRAMS; seed++) {
+		compareWithoutContention(FEW_PROGRAMS);
+	}
+
+	@Test
+	@Tag("variant")
+	void withoutContentionManyProgramsHaveEqualRows() {
+		compareWithoutContention(PROGRAMS);
+	}
+
+	private void compareWithoutContention(int programs) {
+		for (int seed = 0; seed < programs; seed++) {
 			Program.Outcome plain = new Program(this.store, seed, false).run(false);
 			Program.Outcome annotated = new Program(this.store, seed, true).run(false);
 			String program = "seed " + seed + ": " + plain.steps();
@@ -42,8 +55,18 @@ class DifferentialTests {
 
 	@Test
 	void withASecondWriterNoCommittedOutcomeIsWorse() {
+		compareWithASecondWriter(FEW_PROGRAMS);
+	}
+
+	@Test
+	@Tag("variant")
+	void withASecondWriterNoneOfManyProgramsIsWorse() {
+		compareWithASecondWriter(PROGRAMS);
+	}
+
+	private void compareWithASecondWriter(int programs) {
 		int better = 0;
-		for (int seed = 0; seed < PROGRAMS; seed++) {
+		for (int seed = 0; seed < programs; seed++) {
 			Program.Outcome plain = new Program(this.store, seed, false).run(true);
 			Program.Outcome annotated = new Program(this.store, seed, true).run(true);
 			String program = "seed " + seed + ": " + plain.steps();

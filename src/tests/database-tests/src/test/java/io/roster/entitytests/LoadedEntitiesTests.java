@@ -178,6 +178,7 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aLoopOverIdsCostsNoFurtherStatement() {
 		LongStream.rangeClosed(2, 50).forEach(this.store::save);
 		assertThat(statementsOfLoop(this::locked, NOTHING))
@@ -185,6 +186,7 @@ class LoadedEntitiesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aLoopOverLoadedEntitiesCostsOneStatementForEachCall() {
 		LongStream.rangeClosed(2, 50).forEach(this.store::save);
 		Runnable loadAll = this.store.purchases::findAll;
