@@ -12,13 +12,13 @@ import java.util.concurrent.CompletableFuture;
 
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
-import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -30,12 +30,16 @@ import static org.assertj.core.api.Assertions.assertThat;
  * What every {@link Way} to take a lock must guarantee, with a real lock service and
  * ZooKeeper. At most one client holds the lock, and the lock becomes free again.
  */
+@ExtendWith(SharedServers.Resolver.class)
 class MutualExclusionTests {
 
 	/** How long a wrong grant has to show. A task tries twice in this time. */
 	private static final Duration OBSERVATION = Duration.ofSeconds(2);
 
 	private static final Duration SHORT_CUT = Duration.ofSeconds(2);
+
+	/** One way of each family. The disturbances of the other ways are variants. */
+	private static final String MAIN_WAYS = "METHOD|MONO|CRON|ZOOKEEPER_REGISTRY|LEADER_ELECTION|COMMAND";
 
 	@TempDir
 	static Path folder;
@@ -55,17 +59,10 @@ class MutualExclusionTests {
 	private TcpProxy holderToZooKeeper;
 
 	@BeforeAll
-	static void startServers() {
-		ensemble = LocalEnsemble.start(1);
-		lockService = RunningApplication.launch("lock-service", FreePorts.next(), folder,
-				"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(), RunningApplication.LONG_SESSION);
+	static void awaitServers(SharedServers servers) {
+		ensemble = servers.ensemble();
+		lockService = servers.lockService();
 		lockService.awaitReady();
-	}
-
-	@AfterAll
-	static void stopServers() {
-		lockService.close();
-		ensemble.close();
 	}
 
 	@BeforeEach
@@ -106,7 +103,7 @@ class MutualExclusionTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = MAIN_WAYS)
 	void shortCutLeavesOneHolder(Way way) throws IOException {
 		Contender holder = startHolder(way);
 		Contender next = startWaiter(way);
@@ -122,7 +119,14 @@ class MutualExclusionTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = MAIN_WAYS)
+	@Tag("variant")
+	void shortCutInOtherWays(Way way) throws IOException {
+		shortCutLeavesOneHolder(way);
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = MAIN_WAYS)
 	void cutBeyondTheTtlEndsTheHold(Way way) throws IOException {
 		Contender holder = startHolder(way);
 		Contender next = startWaiter(way);
@@ -140,6 +144,13 @@ class MutualExclusionTests {
 	}
 
 	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = MAIN_WAYS)
+	@Tag("variant")
+	void cutBeyondTheTtlInOtherWays(Way way) throws IOException {
+		cutBeyondTheTtlEndsTheHold(way);
+	}
+
+	@ParameterizedTest
 	@EnumSource(names = { "LOCK_CLIENT", "METHOD", "MONO", "HTTP_REGISTRY", "LEADER_ELECTION" })
 	void hangingCredentialsEndTheHold(Way way) throws IOException {
 		Contender holder = startHolder(way);
@@ -154,7 +165,7 @@ class MutualExclusionTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = MAIN_WAYS)
 	void cancelledWaiterLeavesAndCancelledHolderKeepsTheLockWhileItWorks(Way way) throws IOException {
 		Contender holder = startHolder(way);
 		startWaiter(way).cancel();
@@ -166,7 +177,14 @@ class MutualExclusionTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = MAIN_WAYS)
+	@Tag("variant")
+	void cancellationInOtherWays(Way way) throws IOException {
+		cancelledWaiterLeavesAndCancelledHolderKeepsTheLockWhileItWorks(way);
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = MAIN_WAYS)
 	void stopOfTheHolderPassesTheLockOn(Way way) throws IOException {
 		Contender holder = startHolder(way);
 		Contender next = startWaiter(way);
@@ -180,6 +198,13 @@ class MutualExclusionTests {
 		}
 		assertLockPassesOn(way, holder, next);
 		assertThat(stopped).succeedsWithin(Settings.BOUND);
+	}
+
+	@ParameterizedTest
+	@EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = MAIN_WAYS)
+	@Tag("variant")
+	void stopOfTheHolderInOtherWays(Way way) throws IOException {
+		stopOfTheHolderPassesTheLockOn(way);
 	}
 
 	private static void assertNoOverlap(Way way, Contender holder, Contender next, Duration time) {

@@ -13,8 +13,6 @@ import java.util.stream.Stream;
 
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
-import io.roster.ensemble.FreePorts;
-import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.TcpProxy;
 import io.roster.lockcontract.RecordedTasks.Commits;
 import io.roster.lockcontract.RecordedTasks.Gated;
@@ -32,10 +30,11 @@ import io.roster.locks.client.TaskScope;
 import io.roster.locks.shedlock.RosterLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -50,12 +49,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** The runs that a real lock service keeps for each kind of task and of method. */
 @Execution(ExecutionMode.SAME_THREAD)
+@ExtendWith(SharedServers.Resolver.class)
 class TaskRunsTests {
 
 	@TempDir
 	static Path folder;
-
-	private static LocalEnsemble ensemble;
 
 	private static RunningApplication lockService;
 
@@ -65,17 +63,9 @@ class TaskRunsTests {
 	private final List<ConfigurableApplicationContext> applications = new ArrayList<>();
 
 	@BeforeAll
-	static void startServers() {
-		ensemble = LocalEnsemble.start(1);
-		lockService = RunningApplication.launch("lock-service", FreePorts.next(), folder,
-				"spring.cloud.zookeeper.connect-string=" + ensemble.connectString(), RunningApplication.LONG_SESSION);
+	static void awaitServers(SharedServers servers) {
+		lockService = servers.lockService();
 		lockService.awaitReady();
-	}
-
-	@AfterAll
-	static void stopServers() {
-		lockService.close();
-		ensemble.close();
 	}
 
 	@AfterEach
@@ -159,6 +149,7 @@ class TaskRunsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aCronIsDueAgainInTheZoneOfItsScheduler() {
 		int hour = LocalTime.now(OtherZone.CLOCK).getHour();
 		start(List.of(OtherZone.class), "hours=%d,%d".formatted(hour, (hour + 1) % 24));
@@ -270,6 +261,7 @@ class TaskRunsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theRunOfAKilledProcessIsLost() {
 		try (RunningApplication process = RunningApplication.launchClass("billing",
 				System.getProperty("java.class.path"), RecordedTasks.class, folder,
