@@ -4,11 +4,10 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.util.UUID;
 
-import io.roster.ensemble.LocalEnsemble;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -16,6 +15,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** Requests as axios, curl and web pages send them. */
+@ExtendWith(SharedReplicas.Resolver.class)
 @Tag("slow")
 class RequestStylesTests {
 
@@ -26,8 +26,6 @@ class RequestStylesTests {
 	/** A request with a query string bypasses the fast path. */
 	private static final String[] QUERIES = { "", "?trace=1" };
 
-	private static LocalEnsemble ensemble;
-
 	private static Replica replica;
 
 	private final String lock = "/api/v1/locks/" + UUID.randomUUID();
@@ -35,15 +33,8 @@ class RequestStylesTests {
 	private final String lease = this.lock + "/leases/" + UUID.randomUUID();
 
 	@BeforeAll
-	static void start() {
-		ensemble = LocalEnsemble.start(1);
-		replica = Replica.start(ensemble.connectString()).awaitReady();
-	}
-
-	@AfterAll
-	static void stop() {
-		replica.close();
-		ensemble.close();
+	static void start(SharedReplicas shared) {
+		replica = shared.replica();
 	}
 
 	@ParameterizedTest

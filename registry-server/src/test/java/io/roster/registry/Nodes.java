@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.framework.imps.CuratorFrameworkState;
 import org.apache.curator.retry.RetryForever;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
@@ -24,10 +25,17 @@ public final class Nodes implements AutoCloseable {
 
 	private final CuratorFramework client;
 
-	public Nodes(String connectString) throws InterruptedException {
+	public Nodes(String connectString) {
 		this.client = CuratorFrameworkFactory.newClient(connectString, new RetryForever(100));
-		this.client.start();
-		assertThat(this.client.blockUntilConnected(30, TimeUnit.SECONDS)).isTrue();
+	}
+
+	/** Connects at the first use, because many tests never need the session. */
+	private synchronized CuratorFramework client() throws InterruptedException {
+		if (this.client.getState() == CuratorFrameworkState.LATENT) {
+			this.client.start();
+			assertThat(this.client.blockUntilConnected(30, TimeUnit.SECONDS)).isTrue();
+		}
+		return this.client;
 	}
 
 	/** Creates an instance with the data of Curator's serializer; returns its id. */
@@ -36,7 +44,7 @@ public final class Nodes implements AutoCloseable {
 	}
 
 	public String add(String service, String data) throws Exception {
-		String path = this.client.create()
+		String path = client().create()
 			.creatingParentsIfNeeded()
 			.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
 			.forPath("/servers/" + service, data.getBytes(StandardCharsets.UTF_8));
@@ -44,28 +52,28 @@ public final class Nodes implements AutoCloseable {
 	}
 
 	public void addPersistent(String service, int port) throws Exception {
-		this.client.create()
+		client().create()
 			.creatingParentsIfNeeded()
 			.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
 			.forPath("/servers/" + service, instance(service, port, "UP").getBytes(StandardCharsets.UTF_8));
 	}
 
 	public void set(String id, String data) throws Exception {
-		this.client.setData().forPath("/servers/" + id, data.getBytes(StandardCharsets.UTF_8));
+		client().setData().forPath("/servers/" + id, data.getBytes(StandardCharsets.UTF_8));
 	}
 
 	public void remove(String id) throws Exception {
-		this.client.delete().forPath("/servers/" + id);
+		client().delete().forPath("/servers/" + id);
 	}
 
 	/** Writes a persistent znode, whether it is there or not. */
 	public void write(String path, String data) throws Exception {
-		this.client.create().orSetData().creatingParentsIfNeeded().forPath(path, data.getBytes(StandardCharsets.UTF_8));
+		client().create().orSetData().creatingParentsIfNeeded().forPath(path, data.getBytes(StandardCharsets.UTF_8));
 	}
 
 	/** Deletes a znode and all below it. */
 	public void delete(String path) throws Exception {
-		this.client.delete().deletingChildrenIfNeeded().forPath(path);
+		client().delete().deletingChildrenIfNeeded().forPath(path);
 	}
 
 	public void addMany(String prefix, int count) throws Exception {
@@ -83,20 +91,20 @@ public final class Nodes implements AutoCloseable {
 	}
 
 	public void commit(List<Op> changes) throws Exception {
-		this.client.getZookeeperClient().getZooKeeper().multi(changes);
+		client().getZookeeperClient().getZooKeeper().multi(changes);
 	}
 
 	public boolean exists(String path) throws Exception {
-		return this.client.checkExists().forPath(path) != null;
+		return client().checkExists().forPath(path) != null;
 	}
 
 	/** Permits something to everybody, and nothing else to anybody. */
 	public void permit(String path, int permissions) throws Exception {
-		this.client.setACL().withACL(List.of(new ACL(permissions, Ids.ANYONE_ID_UNSAFE))).forPath(path);
+		client().setACL().withACL(List.of(new ACL(permissions, Ids.ANYONE_ID_UNSAFE))).forPath(path);
 	}
 
 	public String read(String path, Stat stat) throws Exception {
-		return new String(this.client.getData().storingStatIn(stat).forPath(path), StandardCharsets.UTF_8);
+		return new String(client().getData().storingStatIn(stat).forPath(path), StandardCharsets.UTF_8);
 	}
 
 	public static String instance(String service, int port, String status) {

@@ -28,8 +28,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.TestInstance.Lifecycle;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 import tools.jackson.databind.JsonNode;
 
 import org.springframework.boot.builder.SpringApplicationBuilder;
@@ -41,7 +39,6 @@ import static org.awaitility.Awaitility.await;
 /** A server with ZooKeeper users, beside trees of the shape of Kafka's and Dubbo's. */
 @Tag("slow")
 @TestInstance(Lifecycle.PER_CLASS)
-@Execution(ExecutionMode.SAME_THREAD)
 class SharedEnsembleTests {
 
 	private static final String TOPIC = "/config/topics/orders";

@@ -41,8 +41,6 @@ import static org.awaitility.Awaitility.await;
  * be cut.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@ExtendWith(OutputCaptureExtension.class)
-@ResourceLock(Resources.SYSTEM_OUT)
 @Tag("slow")
 @SuppressWarnings("NullAway.Init")
 class CentresTests {
@@ -175,6 +173,8 @@ class CentresTests {
 	}
 
 	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	@ResourceLock(Resources.SYSTEM_OUT)
 	void copiesHaveALimitOfTheirOwn(CapturedOutput log) throws Exception {
 		// The limit is 500 copies, and 500 other registrations.
 		for (int port = 1; port <= 501; port++) {
@@ -192,6 +192,8 @@ class CentresTests {
 	}
 
 	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	@ResourceLock(Resources.SYSTEM_OUT)
 	void copiesLeaveAListThatIsNearlyFullAndComeBack(CapturedOutput log) throws Exception {
 		this.west.nodes.add("yielding", 2);
 		this.west.nodes.add("yielding", 3);
