@@ -255,6 +255,7 @@ class ConnectionTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aReplicaThatStopsClosesItsConnections() throws Exception {
 		Replica stopping = Replica.start(connectString).awaitReady();
 		Line line = new Line(stopping, http.newWebSocketBuilder());

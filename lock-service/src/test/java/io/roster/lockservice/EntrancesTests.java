@@ -266,6 +266,7 @@ class EntrancesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("variant")
 	void requestsInAnyPiecesAreAnsweredInTheirOrder(boolean encrypted) throws IOException {
 		Replica replica = encrypted ? tls : plain;
 		Random random = new Random(38);
@@ -297,6 +298,7 @@ class EntrancesTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("variant")
 	void waiterThatClosesItsConnectionLeavesTheQueue(boolean encrypted) throws IOException {
 		Replica replica = encrypted ? tls : plain;
 		try (PlainClient holder = connect(plain)) {
@@ -312,6 +314,7 @@ class EntrancesTests {
 
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
+	@Tag("variant")
 	void halfABodyIsRefusedWhenItsTimeIsOver(CapturedOutput log) throws IOException {
 		String lease = path();
 		try (PlainClient client = connect(plain)) {
@@ -324,6 +327,7 @@ class EntrancesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void stoppingReplicaAnswersAWaiterWith202() throws IOException {
 		try (Replica stopping = replica();
 				PlainClient holder = connect(plain);

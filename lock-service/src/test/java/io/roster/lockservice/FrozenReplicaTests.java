@@ -17,6 +17,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** A lock client whose first URL accepts connections, and never answers. */
 @Tag("slow")
 @ExtendWith(SharedReplicas.Resolver.class)
+@Tag("variant")
 class FrozenReplicaTests {
 
 	@Test

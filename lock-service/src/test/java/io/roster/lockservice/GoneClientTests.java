@@ -112,6 +112,7 @@ class GoneClientTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("variant")
 	void waiterWhoseConnectionIsResetLeavesTheQueue(boolean encrypted) throws Exception {
 		Socket client = connect(encrypted);
 		send(client, put("5m", "5s"));
@@ -139,6 +140,7 @@ class GoneClientTests {
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
+	@Tag("variant")
 	void aRequestThatIsSentAheadIsAnsweredAfterTheGrant(boolean encrypted) throws Exception {
 		UUID holder = UUID.fromString(plain.queue(this.lock).json().path("holders").path(0).path("lease").asString());
 		try (Socket client = connect(encrypted)) {

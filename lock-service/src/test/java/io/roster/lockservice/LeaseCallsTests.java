@@ -121,6 +121,7 @@ class LeaseCallsTests {
 	/** HTTP/2 needs no header to say that there is a body. */
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aBodyOfUnknownLengthIsReadOverHttp2() throws Exception {
 		byte[] body = "{\"ttl\":\"77s\"}".getBytes(StandardCharsets.UTF_8);
 		try (Replica server = Replica.start(connectString, "server.http2.enabled=true").awaitReady()) {

@@ -96,6 +96,7 @@ class LockClientConnectionTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aThousandCallsWaitOnOneConnectionWithoutAThreadEach() throws Exception {
 		Duration lasting = Duration.ofMinutes(10);
 		this.client.close();
@@ -188,6 +189,7 @@ class LockClientConnectionTests {
 
 	/** A call on a dead HTTP connection would wait for minutes. */
 	@Test
+	@Tag("variant")
 	void noCallUsesAPooledConnectionThatFellSilentWithTheWebSocket() {
 		ConnectedCalls calls = new ConnectedCalls(URI.create("http://" + this.proxy.connectString()), "");
 		String path = Replica.lease(this.lock, UUID.randomUUID());
@@ -210,6 +212,7 @@ class LockClientConnectionTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aCallThatCannotBeRepeatedDoesNotWaitForAPing() throws Exception {
 		this.client.close();
 		this.client = LockClient.builder()
@@ -233,6 +236,7 @@ class LockClientConnectionTests {
 
 	/** No other call finds out that the connection is dead. */
 	@Test
+	@Tag("variant")
 	void aCallThatWaitsAloneLeavesASilentConnection() throws Exception {
 		connectedWithoutHttp().close();
 		try (LockClient other = LockClient.builder().url(replica.url()).build()) {

@@ -3,6 +3,7 @@ package io.roster.lockservice;
 import io.roster.coordination.Coordination;
 import io.roster.ensemble.LocalEnsemble;
 import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
@@ -25,6 +26,7 @@ class LockServiceConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aReplicaThatKeepsAddressesReconnectsQuicklyAndDoesNotTrackTheEnsemble() {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				Replica replica = Replica.start(ensemble.connectString(), "roster.zookeeper.keep-addresses=true")) {

@@ -103,6 +103,7 @@ class PythonSampleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void finishedWorkSucceedsEvenIfTheReleaseFails() throws Exception {
 		try (TcpProxy proxy = new TcpProxy(this.replica.url().getAuthority())) {
 			Copy copy = start("http://" + proxy.connectString(), TTL_SECONDS);
@@ -142,6 +143,7 @@ class PythonSampleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aServerWithCredentialsGetsTheKey() throws Exception {
 		ApiKey key = ApiKey.of("billing", "client");
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);

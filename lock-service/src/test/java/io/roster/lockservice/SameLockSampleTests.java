@@ -14,6 +14,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 /** Runs the manual's program that shares a lock between Curator and REST, unchanged. */
 @ExtendWith(SharedReplicas.Resolver.class)
 @Tag("slow")
+@Tag("variant")
 class SameLockSampleTests {
 
 	@Test

@@ -58,6 +58,7 @@ class TaskClaimsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aServiceWithAShorterTtlKeepsClaimsToo(SharedReplicas shared) throws InterruptedException {
 		try (Replica replica = Replica.start(shared.connectString(), "roster.locks.max-ttl=10m").awaitReady();
 				LockClient client = replica.client("here")) {

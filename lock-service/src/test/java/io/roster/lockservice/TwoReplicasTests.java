@@ -103,6 +103,7 @@ class TwoReplicasTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void clientFailsOverWhenOneReplicaStops() throws InterruptedException {
 		Replica away = Replica.start(connectString).awaitReady();
 		LockClient client = LockClient.builder().url(away.url()).url(left.url()).owner("both").build();

@@ -93,7 +93,12 @@ class AccessTests {
 	}
 
 	@Test
-	@Tag("slow")
+	void everyEndpointAsksForTheRoleThatTheDocumentationSays() throws Exception {
+		new EndpointCalls(this.context, issuer).verifyMinimumRoles(EndpointDeeds.ofRegistryServer());
+	}
+
+	@Test
+	@Tag("variant")
 	void everyEndpointAndMethodAsksForTheRoleThatTheDocumentationSays() throws Exception {
 		new EndpointCalls(this.context, issuer).verify(EndpointDeeds.ofRegistryServer());
 	}

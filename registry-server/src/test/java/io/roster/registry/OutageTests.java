@@ -95,6 +95,7 @@ class OutageTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anOpenConsoleStreamReceivesTheStoredDataOnceZooKeeperStarts() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1)) {
 			try (Nodes nodes = new Nodes(ensemble.connectString())) {
@@ -115,6 +116,7 @@ class OutageTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anErrorNamesTheZnodeThatWasRefused() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				ConfigurableApplicationContext app = start(ensemble);

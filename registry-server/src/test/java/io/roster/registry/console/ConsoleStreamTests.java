@@ -70,6 +70,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aLineIsCompletedWhenItsRecordArrivesAfterTheValue() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			this.nodes.write("/config/late/price", "2");
@@ -83,6 +84,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void theEndOfAPlainClientMayBeAStop() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			try (Nodes plainClient = new Nodes(connectString())) {
@@ -95,6 +97,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void anOutageIsSentWhenItIsRecordedAlthoughTheMembersLookTheSame() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			// The first line may come with an update that was due anyway.

@@ -28,21 +28,9 @@ class AccessTests {
 	private Path folder;
 
 	@Test
-	void everyEndpointAndMethodAsksForTheRoleThatTheDocumentationSays() throws Exception {
-		Map<String, String> deeds = EndpointDeeds.ofLockService();
-		deeds.putAll(EndpointDeeds.ofRegistryServer());
-		// Each service has a description of its own.
-		deeds.put("GET /v3/api-docs/{group}", "health, info and pages without data: look");
-		deeds.put("GET /v3/api-docs.yaml/{group}", "health, info and pages without data: look");
-		try (TokenIssuer issuer = TokenIssuer.start();
-				ConfigurableApplicationContext context = RosterServer.application()
-					.run(Stream
-						.concat(Stream.of("server.port=0", "server.address=127.0.0.1", "roster.console.lock-service=",
-								"roster.embedded.client-port=" + FreePorts.next(),
-								"roster.embedded.data-dir=" + this.folder), Stream.of(issuer.properties()))
-						.map((property) -> "--" + property)
-						.toArray(String[]::new))) {
-			new EndpointCalls(context, issuer).verify(deeds);
+	void everyEndpointAsksForTheRoleThatTheDocumentationSays() throws Exception {
+		try (TokenIssuer issuer = TokenIssuer.start(); ConfigurableApplicationContext context = start(issuer)) {
+			new EndpointCalls(context, issuer).verifyMinimumRoles(deeds());
 			assertThat(context.containsBean("rosterLockClient")).as("a client of another lock service").isFalse();
 			URI unknown = URI.create(context.getEnvironment()
 				.resolvePlaceholders("http://127.0.0.1:${local.server.port}/v3/api-docs/unknown"));
@@ -50,6 +38,30 @@ class AccessTests {
 				.as("an unknown document")
 				.isEqualTo(404);
 		}
+	}
+
+	@Test
+	@Tag("variant")
+	void everyEndpointAndMethodAsksForTheRoleThatTheDocumentationSays() throws Exception {
+		try (TokenIssuer issuer = TokenIssuer.start(); ConfigurableApplicationContext context = start(issuer)) {
+			new EndpointCalls(context, issuer).verify(deeds());
+		}
+	}
+
+	private static Map<String, String> deeds() {
+		Map<String, String> deeds = EndpointDeeds.ofLockService();
+		deeds.putAll(EndpointDeeds.ofRegistryServer());
+		// Each service has a description of its own.
+		deeds.put("GET /v3/api-docs/{group}", "health, info and pages without data: look");
+		deeds.put("GET /v3/api-docs.yaml/{group}", "health, info and pages without data: look");
+		return deeds;
+	}
+
+	private ConfigurableApplicationContext start(TokenIssuer issuer) {
+		Stream<String> own = Stream.of("server.port=0", "server.address=127.0.0.1", "roster.console.lock-service=",
+				"roster.embedded.client-port=" + FreePorts.next(), "roster.embedded.data-dir=" + this.folder);
+		Stream<String> all = Stream.concat(own, Stream.of(issuer.properties()));
+		return RosterServer.application().run(all.map((property) -> "--" + property).toArray(String[]::new));
 	}
 
 }

@@ -41,7 +41,17 @@ class NewMachineTests {
 
 	@Test
 	void theDataOfAMachineThatHasOnlyStartedIsSetAside() {
-		for (int starts = 0; starts < 2; starts++) {
+		assertDataIsSetAsideAfter(1);
+	}
+
+	@Test
+	@Tag("variant")
+	void theDataOfAMachineThatHasOnlyRestartedIsSetAside() {
+		assertDataIsSetAsideAfter(2);
+	}
+
+	private void assertDataIsSetAsideAfter(int starts) {
+		for (int i = 0; i < starts; i++) {
 			try (ConfigurableApplicationContext alone = start()) {
 				awaitReady(alone);
 			}

@@ -16,6 +16,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("each start of an application sets the log levels anew")
 @Tag("slow")
+@Tag("variant")
 class OutageLogTests {
 
 	@Test

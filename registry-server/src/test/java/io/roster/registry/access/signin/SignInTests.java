@@ -182,6 +182,7 @@ class SignInTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRefreshWithoutAnIdTokenChecksTheRoleAtTheUserInfoEndpoint(@TempDir Path folder) throws Exception {
 		TestCertificates company = TestCertificates.create(folder, "company");
 		HttpsServer server = startIssuer(company);
@@ -208,6 +209,7 @@ class SignInTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void onlyAnUnreportedRoleIsKeptOnRequest(@TempDir Path folder) throws Exception {
 		TestCertificates company = TestCertificates.create(folder, "company");
 		HttpsServer server = startIssuer(company);
@@ -241,6 +243,7 @@ class SignInTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theAnswerToATokenThatIsTooLargeNamesTheLimit(@TempDir Path folder) throws Exception {
 		TestCertificates company = TestCertificates.create(folder, "company");
 		HttpsServer server = startIssuer(company);

@@ -74,6 +74,7 @@ class TeamsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRemovalThatStallsLeavesANewTeamOfTheSameNameAlone() throws Exception {
 		TcpProxy proxy = closedLater(new TcpProxy(this.ensemble.connectString()));
 		ApiClient stalling = client(server(proxy.connectString(), this.own, Duration.ofSeconds(10)));
@@ -121,6 +122,24 @@ class TeamsTests {
 	}
 
 	@Test
+	void theOldPasswordsEndOnceNoProcessUsesThem() throws Exception {
+		JsonNode old = add();
+		CuratorFramework application = connect(servers(old), applications(old));
+		application.create().withACL(only(applications(old))).forPath("/blue/data");
+		application.create().withMode(CreateMode.EPHEMERAL).forPath("/blue/data/running");
+		JsonNode next = ApiClient.parse(expect(200, "POST", TEAM + "/passwords"));
+		assertThat(new String(connect(this.own).getData().forPath(RECORD), StandardCharsets.UTF_8))
+			.doesNotContain(servers(next).password(), applications(next).password());
+		expect(409, "DELETE", TEAM + "/passwords/old");
+
+		application.delete().forPath("/blue/data/running");
+		expect(204, "DELETE", TEAM + "/passwords/old");
+
+		assertClosedTo(old, connect(servers(next), applications(next)));
+	}
+
+	@Test
+	@Tag("variant")
 	void aTeamWorksThroughAllStepsOfAReplacementOfItsPasswords() throws Exception {
 		JsonNode old = add();
 		ConfigurableApplicationContext first = teamServer(old);
@@ -199,6 +218,7 @@ class TeamsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aTeamWithOldAndNewPasswordsCanBeRemoved() throws Exception {
 		DigestCredentials old = servers(add());
 		DigestCredentials next = servers(ApiClient.parse(expect(200, "POST", TEAM + "/passwords")));

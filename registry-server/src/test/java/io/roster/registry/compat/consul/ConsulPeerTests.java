@@ -174,6 +174,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anInstanceThatConsulRejectsIsLoggedOnce(CapturedOutput output) throws Exception {
 		add("pe-refused", "");
 		await().atMost(BOUND).until(() -> output.toString().contains("of pe-refused: 400 Invalid Service Meta"));
@@ -183,6 +184,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void heartbeatsToTheAgentContinueDuringAZooKeeperOutage() throws Exception {
 		add("pe-kept", "");
 		assertThat(awaitAccepted("pe-kept")).isNotNull();
@@ -208,6 +210,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anAgentThatHidesItsInstancesIsNotResynchronizedInEveryRound() {
 		this.instances = "";
 		try {
@@ -223,6 +226,7 @@ class ConsulPeerTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anInstanceThatIsTooLargeIsLoggedOnce(CapturedOutput output) {
 		this.instances = INSTANCES + "," + entry("10.0.0.3", "x".repeat(InstanceFormat.LARGEST));
 		try {

@@ -19,6 +19,7 @@ import static org.awaitility.Awaitility.await;
  * The package consul in Node.js and Debian's clients in Python, where they are installed.
  */
 @Tag("slow")
+@Tag("variant")
 class ConsulProgramsTests extends AbstractRegistryTests {
 
 	private static final String JAVASCRIPT = """

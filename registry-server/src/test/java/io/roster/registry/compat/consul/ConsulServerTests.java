@@ -46,6 +46,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 @ResourceLock(Resources.SYSTEM_OUT)
 @Tag("slow")
+@Tag("variant")
 class ConsulServerTests {
 
 	/** Shorter than the time after which a silent instance is removed on either side. */

@@ -228,6 +228,7 @@ class ConsulTests extends AbstractServerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void eachCheckNeedsItsOwnHeartbeats() throws Exception {
 		String service = """
 				{"ID":"co-two","Name":"co-two","Port":9001,"Checks":[{"TTL":"5s","Status":"passing"},

@@ -22,6 +22,7 @@ import static org.awaitility.Awaitility.await;
  * Debian's Prometheus, and eureka-js-client in Node.js, where they are installed.
  */
 @Tag("slow")
+@Tag("variant")
 class EurekaProgramsTests extends AbstractRegistryTests {
 
 	private static final String JAVASCRIPT = """

@@ -287,6 +287,7 @@ class EurekaTests extends AbstractServerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void theTimeOfTheLastHeartbeatIsShown() throws Exception {
 		String path = "/eureka/apps/EU-RENEWED/127.0.0.1:eu-renewed:9410";
 		long before = System.currentTimeMillis();
@@ -403,7 +404,9 @@ class EurekaTests extends AbstractServerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void twoReplicasSendTheSameChanges() throws Exception {
+		this.api.get("/eureka/apps/", JSON);
 		Instant before = Instant.now();
 		try (ConfigurableApplicationContext second = new SpringApplicationBuilder(RegistryServerApplication.class)
 			.run("--server.port=0", "--spring.cloud.zookeeper.connect-string=" + connectString())) {
@@ -422,6 +425,7 @@ class EurekaTests extends AbstractServerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aClientWithARecentListGetsOnlyLaterChanges() throws Exception {
 		this.api.get("/eureka/apps/", JSON);
 		String[] before = since(Instant.now());

@@ -284,6 +284,7 @@ class ConfigRollbackTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aPauseAfterTheSyncDoesNotFailTheReadOfOldVersions(@Autowired ConfigTree tree, @Autowired VersionReader reader)
 			throws Exception {
 		for (String change : List.of("a=1", "a=2", "a=3")) {
@@ -338,8 +339,18 @@ class ConfigRollbackTests extends AbstractServerTests {
 	 * recorded values, or change nothing and name a version that it can prove.
 	 */
 	@ParameterizedTest
-	@CsvSource({ "1, false", "2, false", "3, true", "4, true" })
+	@CsvSource({ "1, false", "2, false", "4, true" })
+	@Tag("variant")
 	void aRollbackAgreesWithTheRecordedStates(int seed, boolean withOtherPrograms) throws Exception {
+		playRandomHistory(seed, withOtherPrograms);
+	}
+
+	@Test
+	void aRollbackAgreesWithTheRecordedStatesOfOneHistory() throws Exception {
+		playRandomHistory(3, true);
+	}
+
+	private void playRandomHistory(int seed, boolean withOtherPrograms) throws Exception {
 		Random random = new Random(seed);
 		String application = "random-" + seed;
 		Map<String, Map<String, String>> states = new LinkedHashMap<>();

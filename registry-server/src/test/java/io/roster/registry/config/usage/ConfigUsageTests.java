@@ -186,6 +186,7 @@ class ConfigUsageTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void tenThousandReportsGiveAShortAnswerAndFewEvents() throws Exception {
 		long version = put("application,crowd", "zone");
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {

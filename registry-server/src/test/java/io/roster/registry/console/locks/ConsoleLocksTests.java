@@ -209,6 +209,7 @@ class ConsoleLocksTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aSilentStreamIsClosedAndReplaced() {
 		this.announcedHeartbeat = Duration.ofMillis(20);
 		try (EventReader tab = this.api.stream("/api/v1/console/stream")) {

@@ -162,6 +162,7 @@ class BackupTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void wideAndLargeZnodesAreSavedAndRestored() throws Exception {
 		this.nodes.write(this.top + "/wide", "");
 		this.nodes.addMany(this.top + "/wide/" + "n".repeat(600), 2_000);

@@ -54,6 +54,7 @@ class EmbeddedMemberTests {
 	@Test
 	@ExtendWith(OutputCaptureExtension.class)
 	@ResourceLock(Resources.SYSTEM_OUT)
+	@Tag("variant")
 	void aPortInUseEndsTheStartWithOneSentence(CapturedOutput output) throws Exception {
 		try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
 			assertThatException().isThrownBy(() -> start(taken.getLocalPort()).close());
@@ -64,6 +65,7 @@ class EmbeddedMemberTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aMachineWithoutAMajorityShowsEveryConfiguredMember() throws Exception {
 		List<Integer> ports = List.of(FreePorts.next(), FreePorts.next(), FreePorts.next());
 		String members = ports.stream()

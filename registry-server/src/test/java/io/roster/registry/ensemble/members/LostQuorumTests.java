@@ -18,6 +18,7 @@ import static org.awaitility.Awaitility.await;
  * A server that is connected to only one of three members, as to an embedded one.
  */
 @Tag("slow")
+@Tag("variant")
 class LostQuorumTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

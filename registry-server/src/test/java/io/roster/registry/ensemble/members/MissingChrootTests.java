@@ -21,6 +21,7 @@ import static org.awaitility.Awaitility.await;
  * A server whose chroot does not exist, and that may not create it.
  */
 @Tag("slow")
+@Tag("variant")
 class MissingChrootTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -19,6 +19,7 @@ import static org.awaitility.Awaitility.await;
  * Three members, and an observer that they do not list.
  */
 @Tag("slow")
+@Tag("variant")
 class ObserverTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -136,6 +136,7 @@ class ServiceStreamTests extends AbstractRegistryTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aReaderThatDoesNotReadIsCutOffAndHoldsUpNobody() throws Exception {
 		String id = this.nodes.add("stuck", 9001);
 		awaitSnapshotOfOne("stuck");

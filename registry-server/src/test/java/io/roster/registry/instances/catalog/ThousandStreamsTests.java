@@ -25,6 +25,7 @@ import static org.awaitility.Awaitility.await;
  * reads all of them on one thread.
  */
 @Tag("slow")
+@Tag("variant")
 class ThousandStreamsTests extends AbstractRegistryTests {
 
 	private static final int STREAMS = 1_000;

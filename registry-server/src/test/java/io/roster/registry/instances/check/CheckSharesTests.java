@@ -38,6 +38,7 @@ import static org.awaitility.Awaitility.await;
 @SpringBootTest(webEnvironment = WebEnvironment.RANDOM_PORT, properties = "roster.checks.allow-loopback=true")
 @DirtiesContext
 @Tag("slow")
+@Tag("variant")
 class CheckSharesTests {
 
 	private static final TestKey greedy = TestKey.make("greedy", "client");

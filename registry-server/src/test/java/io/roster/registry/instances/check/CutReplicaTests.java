@@ -99,6 +99,7 @@ class CutReplicaTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theSecondReplicaNoticesAStartASicknessAndADeath() throws Exception {
 		this.first.cutOff.add("a");
 		register(100, "a");
@@ -117,6 +118,7 @@ class CutReplicaTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void wrongFailuresAreCorrectedWithoutWaitingForTheInterval() throws Exception {
 		this.first.cutOff.addAll(List.of(ALL));
 		register(Duration.ofHours(1).toMillis(), ALL);
@@ -138,6 +140,7 @@ class CutReplicaTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void besideOnlyAReplicaWithUnreadableDataTheFirstDecidesAgain() throws Exception {
 		JoinedReplica.joinWithUnreadableData(this.first.replica.coordination);
 		await().atMost(BOUND).until(() -> !this.first.replicas.knowsAllOffers());

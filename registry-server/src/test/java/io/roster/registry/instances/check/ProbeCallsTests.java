@@ -198,6 +198,7 @@ class ProbeCallsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void anAnswerThatArrivesByteByByteEndsAtTheLimit() throws Exception {
 		try (ServerSocket server = new ServerSocket(0, 10, InetAddress.getLoopbackAddress())) {
 			CompletableFuture<ProbeResult> result = call(probe("127.0.0.1", server.getLocalPort(), false, "/"),

@@ -235,6 +235,7 @@ class StepAsideRuleTests {
 	@ParameterizedTest
 	@Tag("slow")
 	@MethodSource("seeds")
+	@Tag("variant")
 	void sickInstancesAndDeadRacksDoNotHideAMissedInstance(long seed) {
 		int owner = ownerOf(5, seed, 2);
 		Network trouble = sickInstancesAndDeadRacks(seed);
@@ -272,6 +273,7 @@ class StepAsideRuleTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void theCallsForADeadRackDoNotGrowWithItsSize() {
 		long rounds = MINUTE / StepAsideRule.ROUND.toMillis();
 		IntStream.of(400, 4_000).forEach((instances) -> {

@@ -194,6 +194,7 @@ class ServiceFindingsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aReplacedInstanceCountsOnlyWhileItAnswers() throws Exception {
 		register("orders", "1h");
 		AtomicInteger status = new AtomicInteger(200);
@@ -224,6 +225,7 @@ class ServiceFindingsTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aReplicaThatIsCutOffPublishesNoMeters() throws Exception {
 		register("tickets", "1h");
 		String series = "roster_services_down{service=\"tickets\"}";

@@ -94,6 +94,7 @@ class HistoryReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theLast500TransactionsHoldAtMost8MegabytesOfTheState() throws Exception {
 		for (int i = 0; i < 500; i++) {
 			// Random names cannot be compressed.
@@ -118,6 +119,7 @@ class HistoryReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aDepartureIsDetectedAfterTheJoinEventWasDeleted() throws Exception {
 		String old = add("old");
 		try (Replica replica = new Replica(2)) {
@@ -196,6 +198,7 @@ class HistoryReplicasTests {
 
 	/** At one event per batch, their names would outgrow an answer of ZooKeeper. */
 	@Test
+	@Tag("variant")
 	void aSlowStreamOfEventsLeavesFewBatches() throws Exception {
 		List<String> expected = new ArrayList<>();
 		try (Replica one = new Replica(5000); Replica two = new Replica(5000)) {
@@ -225,6 +228,7 @@ class HistoryReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anEnsembleThatHasLostItsDataHasLostItsHistoryToo() throws Exception {
 		// After a data loss, a client is refused until its session ends.
 		this.session = Duration.ofSeconds(10);

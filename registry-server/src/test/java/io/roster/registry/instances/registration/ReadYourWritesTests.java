@@ -20,10 +20,21 @@ class ReadYourWritesTests extends AbstractRegistryTests {
 
 	private static final int ROUNDS = 50;
 
+	private int rounds = 10;
+
+	@Test
+	@Tag("variant")
+	void overEachApiInManyRounds() throws Exception {
+		this.rounds = ROUNDS;
+		overEurekasApi();
+		overConsulsApi();
+		overRostersApi();
+	}
+
 	@Test
 	void overEurekasApi() throws Exception {
 		String path = "/eureka/apps/RW-EUREKA/rw-1";
-		for (int i = 0; i < ROUNDS; i++) {
+		for (int i = 0; i < this.rounds; i++) {
 			String status = (i % 2 == 0) ? "UP" : "DOWN";
 			send("POST", "/eureka/apps/RW-EUREKA", """
 					{"instance":{"instanceId":"rw-1","hostName":"127.0.0.1","port":{"$":%d},"status":"%s"}}"""
@@ -46,7 +57,7 @@ class ReadYourWritesTests extends AbstractRegistryTests {
 
 	@Test
 	void overConsulsApi() throws Exception {
-		for (int i = 0; i < ROUNDS; i++) {
+		for (int i = 0; i < this.rounds; i++) {
 			send("PUT", "/v1/agent/service/register", """
 					{"ID":"rw-consul","Name":"rw-consul","Port":%d,"Check":{"TTL":"10m"}}""".formatted(9001 + i), 200);
 			assertThat(this.api.json("/v1/health/service/rw-consul").at("/0/Service/Port").asInt()).isEqualTo(9001 + i);
@@ -63,7 +74,7 @@ class ReadYourWritesTests extends AbstractRegistryTests {
 	@Test
 	void overRostersApi() throws Exception {
 		String list = "/api/v1/services/rw-rest";
-		for (int i = 0; i < ROUNDS; i++) {
+		for (int i = 0; i < this.rounds; i++) {
 			String id = ApiClient
 				.parse(send("POST", list + "/instances", "{\"address\":\"127.0.0.1\",\"port\":9001}", 201))
 				.get("id")

@@ -239,6 +239,7 @@ class RegistrationLimitsTests {
 
 	/** As if another replica had removed it at once. */
 	@Test
+	@Tag("variant")
 	void aReservationExpiresIfItsWriteNeverReachesTheMirror() throws Exception {
 		try (Replica replica = replica("/unseen", Replica.limits(MUCH, DataSize.ofKilobytes(10)))) {
 			String record = RegistrationRecord.path("unseen");

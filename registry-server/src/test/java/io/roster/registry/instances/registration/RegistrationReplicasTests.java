@@ -106,6 +106,7 @@ class RegistrationReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void outagesAndStallsPauseTheRemovalTimerOfAFailedCheck() throws Exception {
 		AtomicLong now = new AtomicLong();
 		AtomicInteger looks = new AtomicInteger();
@@ -140,6 +141,7 @@ class RegistrationReplicasTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anInstanceThatSomebodyDeletedLeavesNoRecord() throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime)) {
 			InstanceWithTtl registered = replica.register("deleted", Duration.ofSeconds(5));
@@ -156,6 +158,7 @@ class RegistrationReplicasTests {
 	/** Not one after the other: the second replica may still be mending the first. */
 	@ParameterizedTest
 	@ValueSource(booleans = { true, false })
+	@Tag("variant")
 	void anInstanceWithChecksSurvivesTheDeletionOfEitherZnode(boolean ofInstance) throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime);
 				Replica other = new Replica(ensemble.connectString(), System::nanoTime)) {
@@ -176,6 +179,7 @@ class RegistrationReplicasTests {
 
 	/** Of a service with one instance, a lost session would leave it as a suspect. */
 	@Test
+	@Tag("variant")
 	void anExpiredInstanceIsNoLongerListed() throws Exception {
 		try (Replica replica = new Replica(ensemble.connectString(), System::nanoTime)) {
 			InstanceWithTtl registered = replica.register("expired", Duration.ofSeconds(5));

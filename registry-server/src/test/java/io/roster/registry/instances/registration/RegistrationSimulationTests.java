@@ -22,6 +22,14 @@ class RegistrationSimulationTests {
 
 	@Test
 	void randomHistoriesKeepAllInvariants() {
+		for (long seed = SEED; seed < SEED + Math.min(HISTORIES, 60); seed++) {
+			play(seed);
+		}
+	}
+
+	@Test
+	@Tag("variant")
+	void manyRandomHistoriesKeepAllInvariants() {
 		for (long seed = SEED; seed < SEED + HISTORIES; seed++) {
 			play(seed);
 		}

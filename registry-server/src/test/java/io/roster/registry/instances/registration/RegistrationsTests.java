@@ -288,6 +288,7 @@ class RegistrationsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anOperatorsMetadataOutlivesTheInstance() throws Exception {
 		RegistrationKey key = key("paused");
 		ClientRegistration said = new ClientRegistration("paused", InstanceData.at("127.0.0.1", 9001),
@@ -302,6 +303,7 @@ class RegistrationsTests {
 
 	/** So do operators with ZooKeeper's command line, and replicas of Roster 0.1.0. */
 	@Test
+	@Tag("variant")
 	void directEditsOfTheZnodeOutliveTheInstance() throws Exception {
 		RegistrationKey key = key("by-hand");
 		ClientRegistration said = new ClientRegistration("by-hand", InstanceData.at("127.0.0.1", 9001),

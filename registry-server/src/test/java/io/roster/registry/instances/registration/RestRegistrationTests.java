@@ -122,6 +122,7 @@ class RestRegistrationTests extends AbstractServerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void anOperatorsStatusOutlivesTheExpiry() throws Exception {
 		String id = registered("lapsed", "5s");
 		HttpResponse<String> patched = this.api.send("PATCH", "/api/v1/services/lapsed/instances/" + id,
@@ -222,6 +223,7 @@ class RestRegistrationTests extends AbstractServerTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void allProtocolsRejectNewRegistrationsAtTheLimit() throws Exception {
 		try (ConfigurableApplicationContext full = new SpringApplicationBuilder(RegistryServerApplication.class).run(
 				"--server.port=0", "--spring.cloud.zookeeper.connect-string=" + connectString(),

@@ -30,6 +30,7 @@ class ReplicaMembershipTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aReplicaJoinsOnceItMayCreateItsZnode() throws Exception {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				Coordination one = Coordination.connect(ensemble.connectString(), Clients.SESSION);

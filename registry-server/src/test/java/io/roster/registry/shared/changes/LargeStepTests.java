@@ -24,6 +24,7 @@ import static org.awaitility.Awaitility.await;
 @TestPropertySource(properties = "test.own=large-steps")
 @Tag("slow")
 @TestMethodOrder(OrderAnnotation.class)
+@Tag("variant")
 class LargeStepTests extends AbstractServerTests {
 
 	@Test

@@ -32,6 +32,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Tokens of Spring Authorization Server, whose scopes are the roles.
  */
 @Tag("slow")
+@Tag("variant")
 class AuthorizationServerTests {
 
 	private static final String CLIENT = "spring.security.oauth2.authorizationserver.client.billing.registration.";

@@ -120,6 +120,44 @@ public final class EndpointCalls {
 		}
 	}
 
+	/**
+	 * Checks that each endpoint accepts the role that it needs, and refuses the next
+	 * lower role and a caller without credentials. This takes about a fifth of the calls
+	 * of {@link #verify(Map)}.
+	 * @param deeds what each endpoint does, as for {@link #verify(Map)}
+	 */
+	public void verifyMinimumRoles(Map<String, String> deeds) throws IOException, InterruptedException {
+		assertThat(endpoints()).containsExactlyInAnyOrderElementsOf(deeds.keySet());
+		RoleTable table = RoleTable.read();
+		for (Map.Entry<String, String> deed : deeds.entrySet()) {
+			String endpoint = deed.getKey();
+			String role = table.role(deed.getValue());
+			if (role.equals(OPEN)) {
+				assertThat(call(endpoint, null).status).as(endpoint).isNotIn(401, 403);
+			}
+			else {
+				verifyDescribed(endpoint, role);
+				verifyMinimumRole(endpoint, Role.find(role).orElseThrow());
+			}
+		}
+	}
+
+	private void verifyMinimumRole(String endpoint, Role needed) throws IOException, InterruptedException {
+		String lower = switch (needed) {
+			case VIEWER -> this.roleless;
+			case CLIENT -> this.tokens.get(Role.VIEWER);
+			case OPERATOR -> this.tokens.get(Role.CLIENT);
+		};
+		assertRefused(endpoint, call(endpoint, null), 401, "unauthenticated");
+		assertRefused(endpoint, call(endpoint, lower), 403, "forbidden");
+		if (endpoint.startsWith("GET ")) {
+			String head = endpoint.replaceFirst("GET", "HEAD");
+			assertRefused(head, call(head, lower), 403, "forbidden");
+		}
+		Answer answer = call(endpoint, this.tokens.get(needed));
+		assertThat(answer.status).as("%s as %s: %s", endpoint, needed, answer.text).isNotIn(401, 403);
+	}
+
 	/** The API's description names the role. */
 	private void verifyDescribed(String endpoint, String role) {
 		String[] call = endpoint.split(" ", 2);

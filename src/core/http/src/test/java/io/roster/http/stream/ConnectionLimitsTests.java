@@ -120,6 +120,7 @@ class ConnectionLimitsTests {
 
 	@Test
 	@DisabledOnOs(value = OS.WINDOWS, disabledReason = NO_EVICTION)
+	@Tag("variant")
 	void aFullServerAnswersTheRequestsInItsBacklog() throws IOException {
 		String closing = "GET %s HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n\r\n";
 		start();
@@ -198,6 +199,7 @@ class ConnectionLimitsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void droppedStreamsLeaveNoRequestForTheShutdownToWaitFor() throws IOException {
 		start("roster.stream.heartbeat=10ms", "test.shutdown=graceful");
 		for (int i = 0; i < 200; i++) {
