@@ -112,6 +112,7 @@ class ShedLockTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theWaitForAnotherApplicationHasALimit() {
 		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
 				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
@@ -122,6 +123,7 @@ class ShedLockTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void applicationsThatAreDueAtOnceAllRun() {
 		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
 				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
@@ -192,6 +194,7 @@ class ShedLockTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void releasedLockIsFreeAfterLockAtLeastFor() {
 		SimpleLock lock = lock(this.here, LONG, Duration.ofSeconds(1)).orElseThrow();
 		lock.unlock();

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 
 import io.roster.lockservice.Replica.Answer;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +94,7 @@ class TaskRunCallsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aTaskIsForgottenUnlessItHasRunAgain() {
 		Map<String, Object> first = run("FAILED", 0);
 		Map<String, Object> second = run("FAILED", 1);

@@ -145,6 +145,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onlyAHolderThatOwesAResultIsLost() {
 		Duration ttl = Duration.ofSeconds(1);
 		this.first.locks.acquire(AcquireRequest.exclusive("busy", UUID.randomUUID(), "other", HOUR, Duration.ZERO))
@@ -173,6 +174,7 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aHangingRunKeepsItsStartAtANewReplicaAndItsPlaceInTheList() {
 		this.first.announce(List.of("close"), HOUR, Map.of("start", at(0), "nextDue", at(1)));
 		IntStream.rangeClosed(1, 25).forEach((second) -> this.first.report(run("SKIPPED", second)));

@@ -11,6 +11,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -35,6 +36,7 @@ class ConsoleFilesTests {
 	private static final Pattern FIXED_SITE = Pattern.compile("['\"`](https?://\\w[^'\"`]*)");
 
 	@Test
+	@Tag("slow")
 	void theImportsHaveNoCycle() {
 		followImports(ROOT.resolve("assets/app.js"), List.of());
 	}

@@ -123,6 +123,7 @@ class ConsoleStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void saysWhenTheLockServiceDoesNotAnswer() throws Exception {
 		try (EventReader reader = this.api.stream("/api/v1/console/stream")) {
 			awaitTold(reader, "locks", (data) -> !data.get("available").asBoolean()

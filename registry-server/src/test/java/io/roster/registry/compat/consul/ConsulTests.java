@@ -147,6 +147,7 @@ class ConsulTests extends AbstractServerTests {
 			192.0.2.2           | "Address":"192.0.2.1","Port":1 | "Address":"192.0.2.2","Port":1              | 400
 			192.0.2.2           | "Port":1                       | "Port":1                                    | 400
 			""")
+	@Tag("slow")
 	void behindAProxyOnlyAnotherInstanceIsRefused(String secondClient, String first, String second, int status)
 			throws Exception {
 		String body = "{\"Name\":\"co-again\",%s}";
@@ -289,6 +290,7 @@ class ConsulTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anIndexOfALostEnsembleIsAnsweredSoonWithALowerOne() throws Exception {
 		long lost = 1L << 50;
 		HttpResponse<String> answer = this.api.get("/v1/catalog/services?wait=10m&index=" + lost);
@@ -330,6 +332,7 @@ class ConsulTests extends AbstractServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aServiceThatIsGoneIsForgottenAndItsIndexNeverGoesBack(@Autowired ApplicationContext context) throws Exception {
 		var numbered = assertThat(context.getBean("consulIndex")).extracting("indexByService")
 			.asInstanceOf(InstanceOfAssertFactories.MAP);

@@ -434,6 +434,7 @@ class DnsServerTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aClientThatNeverReadsDoesNotBlockNewConnections() throws Exception {
 		try (DnsServer bounded = server(directory, 1)) {
 			bounded.start();

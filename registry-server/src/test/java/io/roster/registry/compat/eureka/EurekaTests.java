@@ -182,6 +182,7 @@ class EurekaTests extends AbstractServerTests {
 			mapped  | false | {"health.path":"ping"}                           | http://[::1]:9002/actuator/ping
 			wrong   | false | {"management.port":"70000","management.scheme":"x"} | http://[::1]:9002/actuator/health
 			""")
+	@Tag("slow")
 	void instancesOfOtherClientsHaveTheUrlsOfTheirActuator(String name, boolean secure, String metadata, String health)
 			throws Exception {
 		String body = "{\"address\":\"::1\",\"port\":9002,\"secure\":%s,\"metadata\":%s}".formatted(secure, metadata);
@@ -265,6 +266,7 @@ class EurekaTests extends AbstractServerTests {
 	/** As statusUpdate of AbstractInstanceRegistry, and its DownOrStartingRule. */
 	@ParameterizedTest
 	@ValueSource(strings = { "DOWN", "STARTING", "UNKNOWN" })
+	@Tag("slow")
 	void clientsSeeTheStatusThatSomebodyHasSet(String status) throws Exception {
 		String service = "eu-set-" + status.toLowerCase(java.util.Locale.ROOT);
 		String path = "/eureka/apps/" + service + "/127.0.0.1:" + service + ":9410";

@@ -106,6 +106,7 @@ class ServiceStreamTests extends AbstractRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void moreServicesThanTheBufferHasRoomForAreNoReasonToCutAReaderOff() throws Exception {
 		for (int i = 0; i < 150; i++) {
 			this.nodes.add("one-of-many-" + i + "-", 9001);

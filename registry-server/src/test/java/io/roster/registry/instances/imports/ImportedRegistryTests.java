@@ -20,6 +20,7 @@ import io.roster.registry.instances.registration.Replica;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.ssl.DefaultSslBundleRegistry;
@@ -82,6 +83,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aChangePassesBetweenTheBatchesOfAFirstImport() throws Exception {
 		start(100);
 		reserve("urgent", 1);
@@ -97,6 +99,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aSmallServiceIsWrittenBeforeAndBetweenTheBatchesOfALargeOne() throws Exception {
 		start(200);
 		reserve("large", 100);
@@ -111,6 +114,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aLargeServiceGetsAllNewCopiesBeforeItLosesOldOnes() throws Exception {
 		start(200);
 		reserve("large", 40);
@@ -123,6 +127,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void allRefusedCopiesOfALargeServiceAreReportedAndTheRoundsPause() throws Exception {
 		start(3);
 		reserve("large", 100);
@@ -134,6 +139,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theLargestServiceLeavesACrowdedListFirst() throws Exception {
 		start(100);
 		reserve("few", 2);
@@ -209,6 +215,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void onlyALargeReserveWaitsBetweenItsWrites() throws Exception {
 		start(10);
 		reserve("bikes", 5_000);
@@ -224,6 +231,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aDelayedChangeIsWrittenWhenTheOtherCentreIsLost() throws Exception {
 		start(10);
 		reserve("bikes", 5_000);
@@ -233,6 +241,7 @@ class ImportedRegistryTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theLast500TransactionsHoldAtMost8MegabytesOfReserves() throws Exception {
 		start(10);
 		reserve("bikes", 5_000);

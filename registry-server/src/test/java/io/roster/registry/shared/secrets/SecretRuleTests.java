@@ -3,6 +3,7 @@ package io.roster.registry.shared.secrets;
 import java.time.Duration;
 
 import io.roster.registry.shared.changes.ChangeLogEntry;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -93,6 +94,7 @@ class SecretRuleTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "a", "://", "://a:", "://${", "${", "${password:", "a=", " ", "password=\"", "-a: ",
 			".passwords[", ":oracle:a:" })
+	@Tag("slow")
 	void masksALargeValueInLinearTime(String part) {
 		String value = "x://a" + part.repeat(300_000 / part.length()) + "=1";
 		assertThat(assertTimeout(Duration.ofSeconds(20), () -> SecretRule.mask("data", value))).startsWith("x://");
