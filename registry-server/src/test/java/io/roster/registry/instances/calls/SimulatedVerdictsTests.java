@@ -17,7 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -26,32 +25,29 @@ import static org.assertj.core.api.Assertions.assertThat;
  * compares the verdicts with what really happened. All times are seconds.
  */
 @Tag("slow")
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SimulatedVerdictsTests {
 
-	private final List<Moment> moments = new ArrayList<>();
+	private static final int HISTORIES = Integer.getInteger("histories", 300);
 
-	int histories() {
-		return 80;
-	}
+	private static final List<Moment> moments = new ArrayList<>();
 
 	@BeforeAll
-	void play() {
-		for (int seed = 0; seed < histories(); seed++) {
+	static void play() {
+		for (int seed = 0; seed < HISTORIES; seed++) {
 			History history = History.random(seed);
 			SimulatedCaller caller = new SimulatedCaller(history);
 			boolean wasNamed = false;
 			for (int second = 3; second <= 120; second += 3) {
 				CallsView view = judge(caller.reportAt(second));
 				wasNamed |= !view.failures().isEmpty();
-				this.moments.add(new Moment(seed, history, caller.results(), second, view, caller.writes(), wasNamed));
+				moments.add(new Moment(seed, history, caller.results(), second, view, caller.writes(), wasNamed));
 			}
 		}
 	}
 
 	@AfterAll
-	void release() {
-		this.moments.clear();
+	static void release() {
+		moments.clear();
 	}
 
 	@Test
@@ -106,8 +102,8 @@ class SimulatedVerdictsTests {
 		check((at) -> true, (at) -> at.view.cutOff().isEmpty());
 	}
 
-	private void check(Predicate<Moment> situation, Predicate<Moment> expected) {
-		List<Moment> matching = this.moments.stream().filter(situation).toList();
+	private static void check(Predicate<Moment> situation, Predicate<Moment> expected) {
+		List<Moment> matching = moments.stream().filter(situation).toList();
 		assertThat(matching.size()).as("moments in this situation").isGreaterThan(10);
 		List<Moment> wrong = matching.stream().filter(expected.negate()).toList();
 		assertThat(wrong.stream().limit(5)).as("%d of %d moments", wrong.size(), matching.size()).isEmpty();
