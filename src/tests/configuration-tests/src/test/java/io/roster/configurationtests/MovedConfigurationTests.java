@@ -17,6 +17,7 @@ import org.assertj.core.api.junit.jupiter.SoftAssertionsExtension;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.io.TempDir;
@@ -66,6 +67,7 @@ class MovedConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void webFluxApplicationBehavesAsReported() throws IOException {
 		compare("webflux", Pushes.webFlux());
 	}

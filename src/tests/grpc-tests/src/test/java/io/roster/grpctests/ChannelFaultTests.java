@@ -33,6 +33,7 @@ import io.roster.discovery.spring.ServiceLookup;
 import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -51,6 +52,7 @@ import static org.awaitility.Awaitility.await;
 class ChannelFaultTests extends ChannelFixture {
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "north,0", "south,1" })
 	void anIdleChannelWaitsForThePreferredInstance(String zone, String weight) throws Exception {
 		TcpProxy line = behindProxy(Who.serve((request) -> "preferred"), Map.of("zone", "north"));

@@ -25,6 +25,7 @@ import io.roster.discovery.InstanceData;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.ensemble.TestCertificates;
 import org.apache.curator.framework.CuratorFramework;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -57,6 +58,7 @@ class GrpcTests extends ChannelFixture {
 	}
 
 	@Test
+	@Tag("variant")
 	void aKilledServerFailsOnlyTheCallsThatItHad() throws Exception {
 		Process victim = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp",
 				System.getProperty("java.class.path"), Who.class.getName(), "victim")
@@ -182,6 +184,7 @@ class GrpcTests extends ChannelFixture {
 	}
 
 	@Test
+	@Tag("variant")
 	void eachApplicationContextHasItsOwnInstances() throws Exception {
 		instance(this.service, "here", Map.of());
 		ConfigurableApplicationContext other = run(

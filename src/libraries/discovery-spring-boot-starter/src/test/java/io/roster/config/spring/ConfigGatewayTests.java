@@ -49,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares what a gateway reports about its stored routes with what it then does. */
 @Tag("slow")
+@Tag("variant")
 class ConfigGatewayTests {
 
 	private static final String ROUTES = "spring.cloud.gateway.server.webflux.routes";

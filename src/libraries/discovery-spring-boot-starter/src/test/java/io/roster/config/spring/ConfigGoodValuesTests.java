@@ -73,6 +73,7 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aBeanMethodMaySetWhatTheValidationAsksFor(CapturedOutput output) throws Exception {
 		write("method", "mail.limit", "20");
 		try (ConfigurableApplicationContext context = run("method")) {
@@ -122,6 +123,7 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void atTheStartOnlyTheNewestOfValuesThatDoNotGoTogetherIsLeftOut(CapturedOutput output) throws Exception {
 		write("newest", "range.max", "50");
 		write("newest", "range.label", "imported");
@@ -134,6 +136,7 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anExpressionMayReadItsScope(CapturedOutput output) throws Exception {
 		write("scope", "report.day", "monday");
 		try (ConfigurableApplicationContext context = run("scope")) {
@@ -144,6 +147,7 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aDeletedValueThatIsNeededKeepsNoOtherChangeAway(CapturedOutput output) throws Exception {
 		write("deleted", "mailbox.sender", "desk");
 		write("deleted", "mailbox.limit", "20");
@@ -158,6 +162,7 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aDeletedValueThatIsNeededStaysWhenAnotherOneIsRefused(CapturedOutput output) throws Exception {
 		write("deleted-too", "mailbox.sender", "desk");
 		try (ConfigurableApplicationContext context = run("deleted-too")) {
@@ -172,6 +177,7 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aNeededValueThatDoesNotGoWithANewOneStays() throws Exception {
 		write("span", "span.from", "5");
 		write("span", "span.to", "10");
@@ -185,6 +191,7 @@ class ConfigGoodValuesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aValueIsNotRefusedBecauseTheApplicationStops(CapturedOutput output) throws Exception {
 		BlockingQueue<Thread> readers = new LinkedBlockingQueue<>();
 		CountDownLatch stopped = new CountDownLatch(1);
@@ -213,6 +220,7 @@ class ConfigGoodValuesTests {
 
 	/** A request may need a bean of the refresh scope just then. */
 	@Test
+	@Tag("variant")
 	void aBeanThatIsCreatedWhileValuesAreCheckedGetsTheLastGoodOne() throws Exception {
 		BlockingQueue<Integer> lengths = new LinkedBlockingQueue<>();
 		write("moment", "trip.length", "5");

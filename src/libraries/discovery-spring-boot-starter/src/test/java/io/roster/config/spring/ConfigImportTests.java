@@ -90,6 +90,7 @@ class ConfigImportTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theImportItselfMayNameTheAddress() throws IOException {
 		try (ConfigurableApplicationContext context = start(NOWHERE,
 				"--spring.config.import=zookeeper:" + ensemble.connectString())) {
@@ -98,6 +99,7 @@ class ConfigImportTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationStartsWithoutAnOptionalImport(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = start(NOWHERE, "--spring.config.import=optional:zookeeper:",
 				"--spring.profiles.active=a,b,c", "--spring.cloud.zookeeper.connection-timeout=1s",
@@ -140,6 +142,7 @@ class ConfigImportTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theConfigClientWithoutDiscoveryLeavesTheOtherImportAlone() {
 		try (ConfigurableApplicationContext context = start(ensemble.connectString(),
 				"--spring.cloud.config.enabled=true", "--spring.config.import=optional:configserver:,zookeeper:",

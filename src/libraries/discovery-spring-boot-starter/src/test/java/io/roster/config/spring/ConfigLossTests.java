@@ -68,6 +68,7 @@ class ConfigLossTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void changesArriveIfTheRestoreEndedBeforeTheApplicationWasBack() throws Exception {
 		loseAllData();
 		this.operator.write("host=mq-0", "pay/limit=7", "late=1");
@@ -80,6 +81,7 @@ class ConfigLossTests {
 
 	/** The old revision is higher, and would show each new value as in use. */
 	@Test
+	@Tag("variant")
 	void theReportOfTheLostTreeDoesNotReachTheNewOne() throws Exception {
 		CompletableFuture<Boolean> mayReport = new CompletableFuture<>();
 		this.application.addApplicationListener((event) -> {
@@ -103,6 +105,7 @@ class ConfigLossTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aDeletionBetweenTwoSessionsIsADeletion() throws Exception {
 		this.ensemble.closeSession(
 				this.application.getBean(CuratorFramework.class).getZookeeperClient().getZooKeeper().getSessionId());

@@ -34,6 +34,7 @@ import static org.awaitility.Awaitility.await;
  * An application with a large configuration in the ensemble.
  */
 @Tag("slow")
+@Tag("variant")
 class ConfigManyValuesTests {
 
 	private static final int VALUES = 500;

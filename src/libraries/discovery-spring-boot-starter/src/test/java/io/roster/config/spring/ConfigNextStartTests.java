@@ -84,6 +84,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStartTakesNoHalfOfAStepWithoutAHistory() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "closed");
 		client.create()
@@ -112,6 +113,7 @@ class ConfigNextStartTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "shop.pause", "logging.level.shop" })
 	void theFirstInstanceFailsIfAStepHasAMistypedValue(String key) throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, key.replace('.', '-'), true);
@@ -131,6 +133,7 @@ class ConfigNextStartTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "shop.pause, 5s", "logging.level.typo, info", "worker.threads, 5" })
 	void theFirstInstanceFailsOnAStepWhoseTypoReplacesAGoodValue(String key, String good) throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "typo-" + good, true);
@@ -142,6 +145,7 @@ class ConfigNextStartTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "added, shop.pause, 5 sec", "unresolved, shop.price, ${PRICE_OF_SHOP}",
 			"encrypted, shop.price, {cipher}00", "rejected, limit.number, 250" })
 	void theFirstInstanceLeavesOutAStepOnlyIfAsked(String name, String key, String bad) throws Exception {
@@ -200,6 +204,7 @@ class ConfigNextStartTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "often", "safe" })
 	void anUnknownFallbackFailsTheStart(String fallback) {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "unknown");
@@ -208,6 +213,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStartWithoutTheVariableOfASingleNewValueFails() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "secret", true);
 		operator.write("mail.key=${MAIL_SECRET}");
@@ -221,6 +227,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStartTakesThePredecessorOfASinglePlaceholderUntilAnInstanceResolvesIt() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "rotated", true);
 		operator.write("mail.key=old");
@@ -236,6 +243,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aLazyBeanWithABadValueFailsAndTheGoodValuesStay() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "lazy", true);
 		operator.write("database.url=live", "mail.key=${MAIL_SECRET}");
@@ -246,6 +254,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theFirstInstanceOfALaneLeavesOutAStepThatTheInstancesWithoutALaneRefuse() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "laned", true);
 		operator.write("shop.price=2", "limit.number=3");
@@ -258,6 +267,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aPlaceholderThatResolvesToNothingGivesTheDefault() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "blank", true);
 		operator.write("limit.number=1", "shop.seats=9");
@@ -268,6 +278,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void emptiedValuesGiveTheDefaultsWithAndWithoutARestart() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "emptied", true);
 		operator.write("limit.number=1", "shop.seats=9", "shop.pause=9s");
@@ -316,6 +327,7 @@ class ConfigNextStartTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void oneChangeAmongManyValuesCostsAFewRequests() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "many");
 		operator.write(IntStream.range(0, 1000).mapToObj((i) -> "key" + i + "=1").toArray(String[]::new));

@@ -103,6 +103,7 @@ class ConfigRefusalTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			ride.price       | ${basis}  | a placeholder in '${basis}' has no value
 			sign.distance    | ${basis}  | the placeholder ${basis} has no value
@@ -154,6 +155,7 @@ class ConfigRefusalTests {
 
 	/** Two elements of the rest cannot be bound. */
 	@Test
+	@Tag("variant")
 	void aListWithoutItsFirstElementIsTheLastGoodOne(CapturedOutput output) throws Exception {
 		write("rest", "ride.stops[0]", "Station");
 		write("rest", "ride.stops[1]", "Harbour");
@@ -168,6 +170,7 @@ class ConfigRefusalTests {
 
 	/** A constructor names no value, and reports one defect at a time. */
 	@Test
+	@Tag("variant")
 	void aBeanThatFailsWithSeveralValuesFailsTheStartAndSaysWhy() throws Exception {
 		write("constructor", "fare.day", "-1");
 		write("constructor", "fare.night", "-2");
@@ -178,6 +181,7 @@ class ConfigRefusalTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void valuesThatRequireEachOtherAreAcceptedDespiteAnUnrelatedBadValue() throws Exception {
 		write("pair", "fare.user", "desk");
 		write("pair", "fare.day", "3");
@@ -191,6 +195,7 @@ class ConfigRefusalTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationThatRefusesHundredsOfValuesFailsWithAShortMessage() throws Exception {
 		for (int i = 0; i < 300; i++) {
 			write("hundreds", "price.of[bad" + i + "]", "-1");
@@ -222,6 +227,7 @@ class ConfigRefusalTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationThatMayNotPublishItsRefusalsTakesAllOtherChanges(CapturedOutput output) throws Exception {
 		for (String bucket : ReportNode.BUCKETS) {
 			operator.create().creatingParentsIfNeeded().withACL(Ids.READ_ACL_UNSAFE).forPath(bucket);

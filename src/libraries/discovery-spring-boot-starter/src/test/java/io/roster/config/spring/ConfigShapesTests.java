@@ -129,6 +129,7 @@ class ConfigShapesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(booleans = { true, false })
 	void anApplicationThatInheritsNoImportIsWarnedOnce(boolean isHidden, CapturedOutput output) throws Exception {
 		ConfigOperator operator = operator("unaware-" + isHidden);
@@ -143,6 +144,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aParentDoesNotReportForAChildThatInheritsNoImport(CapturedOutput output) throws Exception {
 		operator("orphan").write("mutable.number=8");
 		List<String> bootstrapYml = List.of(address(), IMPORT);
@@ -160,6 +162,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theBootstrapContextKeepsItsPrioritiesAndTheZnodesThatAreNotImported() throws Exception {
 		ConfigOperator operator = operator("located");
 		operator.write("mutable.number=8");
@@ -177,6 +180,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRefreshBySpringCloudTakesTheValuesOfABootstrapImportWithoutAWatcher() throws Exception {
 		ConfigOperator operator = operator("manual");
 		try (ConfigurableApplicationContext context = bootstrap("manual",
@@ -190,6 +194,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theEncryptorOfTheBootstrapContextDecryptsStoredAndPushedValues() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "sealed", true);
 		operator.write("mutable.number={cipher}" + ENCRYPTOR.encrypt("8"));
@@ -207,6 +212,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theKeyOfTheApplicationPrecedesTheEncryptorOfTheBootstrapContext() throws Exception {
 		String encrypted = new EncryptorFactory().create("example").encrypt("stored");
 		operator("keyed").write("mutable.label={cipher}" + encrypted);
@@ -217,6 +223,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theLoginOfTheBootstrapContextReadsAProtectedZnode(CapturedOutput output) throws Exception {
 		operator("closed").write("mutable.number=8");
 		protect("/config/closed/mutable.number", "/config/closed");
@@ -230,6 +237,7 @@ class ConfigShapesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(booleans = { true, false })
 	void theValuesBesideAProtectedValueAreStillPushed(boolean logsIn) throws Exception {
 		String name = "partly-" + logsIn;
@@ -248,6 +256,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aValueThatACopyOfSpringCloudHidesIsOverridden() throws Exception {
 		ConfigOperator operator = operator("frozen");
 		operator.write("mutable.number=8");
@@ -268,6 +277,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anOwnPropertySourceNamedBootstrapDoesNotStopPushes() throws Exception {
 		StandardEnvironment environment = new StandardEnvironment();
 		environment.getPropertySources().addLast(new MapPropertySource("bootstrap", Map.of()));
@@ -281,6 +291,7 @@ class ConfigShapesTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(booleans = { true, false })
 	void anImportThatTheBootstrapContextDoesNotSeeIsExplained(boolean hasAddress, CapturedOutput output)
 			throws Exception {
@@ -343,6 +354,7 @@ class ConfigShapesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anInstanceWithoutARefreshDoesNotVouchForABadValue() throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "unchecked", true);
 		operator.write("mutable.number=8");

@@ -106,6 +106,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStartWithoutAValueIsReportedOnlyIfAnotherOneMayStillBeInUse() throws Exception {
 		this.operator.write("database.user=shop", "nobody.reads=this");
 		stopZooKeeper();
@@ -117,6 +118,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStartWithADeletedValueIsReported() throws Exception {
 		start(REQUIRED, this.withFile).close();
 		this.operator.write("database.url");
@@ -129,6 +131,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationWithoutARefreshReportsEachMissedValueThatItReads() throws Exception {
 		stopZooKeeper();
 		try (ConfigurableApplicationContext early = start(OPTIONAL,
@@ -142,6 +145,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStartFromTheFileFailsIfItLacksAVariableOfAStep() throws Exception {
 		this.operator.write("price.cents=${CENTS}", "database.url=next");
 		start(REQUIRED, this.withFile, "CENTS=1").close();
@@ -168,6 +172,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aForeignOrDamagedFileIsNamedAndNotUsed(CapturedOutput output) throws Exception {
 		start(REQUIRED, this.withFile).close();
 		stopZooKeeper();
@@ -186,6 +191,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aFileThatCannotBeWrittenStopsNeitherTheStartNorAPush(CapturedOutput output) throws Exception {
 		Files.createFile(this.file.getParent());
 		try (ConfigurableApplicationContext running = start(REQUIRED, this.withFile)) {
@@ -198,6 +204,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aFileCountsOnlyForItsOwnEnsemble() throws Exception {
 		start(REQUIRED, this.withFile).close();
 		stopZooKeeper();
@@ -223,6 +230,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aFileWithoutHostsWinsOnlyIfNoImportHasAValue() throws Exception {
 		this.operator.client().delete().deletingChildrenIfNeeded().forPath("/config/shop");
 		writeFileWithoutHosts();
@@ -265,6 +273,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theValuesThatARunningInstanceHasKeptSurviveItsRestart() throws Exception {
 		try (ConfigurableApplicationContext running = start(REQUIRED, this.withFile,
 				"spring.cloud.zookeeper.session-timeout=4s")) {
@@ -287,6 +296,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void valuesThatWereDeletedAfterARestoreDoNotComeBackFromTheFile() throws Exception {
 		start(REQUIRED, this.withFile).close();
 		loseAllData();
@@ -296,6 +306,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStartFromTheFileFailsOnABadValueBecauseItsHistoryIsUnknown() throws Exception {
 		this.operator.write("price.cents=free");
 		start(REQUIRED, this.withFile, "price.cents=1").close();
@@ -306,6 +317,7 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
 	@Timeout(60)
 	void anApplicationStartsFromItsFileIfOnlyHandshakesAreAnswered() throws Exception {
 		try (TcpProxy proxy = new TcpProxy(this.ensemble.connectString())) {

@@ -156,6 +156,7 @@ class ConfigTableTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(booleans = { false, true })
 	void theNextStartUsesGoodValuesAndRefusesBadValues(boolean good) throws Exception {
 		ConfigOperator next = new ConfigOperator(ensemble, client, "next-" + good);
@@ -305,6 +306,7 @@ class ConfigTableTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aLazyApplicationWithUnusualBeansUsesWhatItReports() throws Exception {
 		ConfigOperator lazy = new ConfigOperator(ensemble, client, "lazy");
 		try (ConfigurableApplicationContext started = lazy.run(Unusual.class, "spring.main.lazy-initialization=true")) {
@@ -335,6 +337,7 @@ class ConfigTableTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void propertySourceWrappersStayWhenAValueIsRefused() throws Exception {
 		ConfigOperator wrapped = new ConfigOperator(ensemble, client, "wrapped");
 		wrapped.write("mutable.label=ENC(plain)");
@@ -356,6 +359,7 @@ class ConfigTableTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRefreshBySpringCloudKeepsTheGoodValues() throws Exception {
 		ConfigOperator refreshed = new ConfigOperator(ensemble, client, "refreshed");
 		refreshed.write("mutable.number=8");

@@ -83,12 +83,14 @@ class TestEnvironmentTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aProfileSwitchesTheImportOn() throws IOException {
 		writeFiles(IMPORT, "spring.cloud.zookeeper.enabled=false", "spring.cloud.zookeeper.enabled=true");
 		run(Full.class, hasDatabase("stored"));
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "zookeeper:", "optional:zookeeper:no-port" })
 	void anImportThatIsSwitchedOffDoesNotFail(String location) throws IOException {
 		writeFiles(location, "spring.cloud.zookeeper.enabled=false", "");
@@ -96,6 +98,7 @@ class TestEnvironmentTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "zookeeper:", "optional:zookeeper:" })
 	void aTestStartsAndStopsWhenTheConnectionIsRefused(String location) throws IOException {
 		try (RefusingPort refusing = RefusingPort.open()) {
@@ -106,6 +109,7 @@ class TestEnvironmentTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aTestStartsWhenTheServerIsSilent() throws IOException {
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString())) {
 			proxy.keepRequests();
@@ -131,6 +135,7 @@ class TestEnvironmentTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aSliceReadsFromItsOwnEnsemble() throws IOException {
 		writeFiles(IMPORT, "", "spring.cloud.zookeeper.connect-string=" + ensemble.connectString());
 		run(JsonSlice.class, hasDatabase("stored"));
@@ -139,6 +144,7 @@ class TestEnvironmentTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aSliceWithABootstrapContextDoesNotConnect() throws IOException {
 		writeBootstrapFiles(IMPORT, "");
 		run(SliceWithBootstrap.class, hasDatabase("own").andThen((context) -> {
@@ -149,6 +155,7 @@ class TestEnvironmentTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "optional:zookeeper:", "zookeeper:" })
 	void aProfileSwitchesTheImportOfABootstrapContextOff(String location) throws IOException {
 		writeBootstrapFiles(location, "spring.cloud.zookeeper.enabled=false");
@@ -156,6 +163,7 @@ class TestEnvironmentTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void otherTestsReadTheImportOfABootstrapContext() throws IOException {
 		writeBootstrapFiles(IMPORT, "");
 		run(FullWithBootstrap.class, hasDatabase("stored"));
@@ -164,6 +172,7 @@ class TestEnvironmentTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aSliceReadsFromTheEnsembleInItsOwnBootstrapProfile() throws IOException {
 		writeBootstrapFiles(IMPORT, "");
 		String address = "spring.cloud.zookeeper.connect-string=" + ensemble.connectString();

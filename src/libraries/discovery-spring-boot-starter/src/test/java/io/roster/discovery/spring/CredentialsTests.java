@@ -135,6 +135,7 @@ class CredentialsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aWrongPasswordIsReportedInTheHealthAndTheApplicationStarts(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = application().run("--spring.application.name=wrong",
 				"--roster.zookeeper.username=apps", "--roster.zookeeper.password=wrong-one")) {

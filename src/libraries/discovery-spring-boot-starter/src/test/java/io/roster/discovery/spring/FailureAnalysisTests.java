@@ -45,6 +45,7 @@ class FailureAnalysisTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "servers", "/servers/", "/a//b", "/a/../b" })
 	void aRootThatIsNoAbsolutePath(String root, CapturedOutput output) {
 		assertThatException().isThrownBy(() -> start("roster.discovery.root=" + root));
@@ -53,6 +54,7 @@ class FailureAnalysisTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "team/bikes", "", "bikes-", ".." })
 	void aNameThatNoServiceCanHave(String name, CapturedOutput output) {
 		assertThatException().isThrownBy(() -> start(WebApplicationType.SERVLET, "spring.application.name=" + name));
@@ -62,6 +64,7 @@ class FailureAnalysisTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void metadataThatIsTooLarge(CapturedOutput output) {
 		assertThatException().isThrownBy(() -> start(WebApplicationType.SERVLET,
 				"spring.cloud.zookeeper.discovery.metadata.map=" + "x".repeat(100_000)));

@@ -82,6 +82,7 @@ class FirstCallTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void configuredServicesAreReadBeforeTheFirstCall() {
 		for (String property : List.of("roster.discovery.services=cars",
 				"spring.cloud.zookeeper.dependencies.vehicles.path=cars")) {
@@ -98,6 +99,7 @@ class FirstCallTests {
 
 	/** The first caller waits, and the others do not, whatever service they call. */
 	@Test
+	@Tag("variant")
 	void aServiceThatIsFirstCalledDuringAnOutageIsFoundAfterIt() throws Exception {
 		List<String> others = List.of("a", "b", "c", "d", "e", "f", "g", "h", "i", "j");
 		try (LocalEnsemble leaving = LocalEnsemble.start(1);

@@ -137,12 +137,14 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aChildContextWithTheWebServerIsRegisteredOnceAndLeavesBeforeItsServerStops() {
 		assertChildServesTheApplication("family", 0);
 	}
 
 	/** The parent context registers first, because it starts before its child exists. */
 	@Test
+	@Tag("variant")
 	void aChildContextWithTheWebServerAtTheInstancePortServesTheApplication() {
 		int port = FreePorts.next();
 		assertChildServesTheApplication("family-at-port", port,
@@ -176,6 +178,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationLeavesWhenTheChildContextWithItsWebServerCloses() {
 		int port = FreePorts.next();
 		try (ConfigurableApplicationContext parent = grpc("orphan")
@@ -202,6 +205,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationThatHadAChildContextComesBackWhenItIsStartedAgain() {
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "had-child")) {
 			await().until(() -> instances("had-child").size() == 1);
@@ -214,6 +218,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	@ExtendWith(OutputCaptureExtension.class)
 	void aChildContextWithAnotherWebServerChangesNothing(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "with-admin")) {
@@ -225,6 +230,7 @@ class LifecycleTests {
 
 	/** The start fails after the listeners are registered, as when the port is in use. */
 	@Test
+	@Tag("variant")
 	@ExtendWith(OutputCaptureExtension.class)
 	void aFailedStartBlamesNoBeanOfRosterWhenAChildContextCloses(CapturedOutput output) {
 		GenericApplicationContext child = new GenericApplicationContext();
@@ -249,6 +255,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationWhoseBootstrapContextLooksForAConfigServerIsRegisteredByRoster() {
 		ConfigurableApplicationContext bootstrap = new SpringApplicationBuilder(Bootstrap.class)
 			.web(WebApplicationType.NONE)
@@ -277,6 +284,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aServerThatARunnerStartsIsRegisteredAtThePortThatTheRunnerSets() {
 		ApplicationContextInitializer<GenericApplicationContext> runner = (starting) -> starting
 			.registerBean(ApplicationRunner.class, () -> (arguments) -> {
@@ -290,6 +298,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aChildContextOfAnApplicationWithoutAWebServerChangesNothing() {
 		try (ConfigurableApplicationContext context = grpc("grpc-with-child").run()) {
 			await().until(() -> instances("grpc-with-child").size() == 1);
@@ -304,6 +313,7 @@ class LifecycleTests {
 
 	/** Also if the child context has a health endpoint, and the application has none. */
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "unrestricted", "none" })
 	void aWebServerInAChildContextOfAnApplicationWithAServerOfItsOwnChangesNothing(String healthAccess) {
 		String name = "grpc-with-admin-" + healthAccess;
@@ -317,6 +327,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aWebServerThatStartsBeforeTheApplicationIsReadyChangesNothing() {
 		AtomicReference<ConfigurableApplicationContext> child = new AtomicReference<>();
 		try (ConfigurableApplicationContext context = grpc("grpc-early-admin")
@@ -347,6 +358,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationLeavesBeforeTheServerInItsChildContextStops() {
 		ConfigurableApplicationContext child = grpc("grpc-in-child").properties("roster.discovery.drain-grace=6s")
 			.child(Parent.class)
@@ -363,6 +375,7 @@ class LifecycleTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aWarInAServletContainerOutsideIsRegisteredAtThePortThatItNames(@TempDir Path folder) throws Exception {
 		Tomcat tomcat = startTomcat(folder);
 		try {
@@ -400,6 +413,7 @@ class LifecycleTests {
 
 	/** A listener would keep all classes of the application in memory. */
 	@Test
+	@Tag("variant")
 	void aWarThatIsUndeployedLeavesNothingInTomcat(@TempDir Path folder) throws Exception {
 		Tomcat tomcat = startTomcat(folder);
 		try {

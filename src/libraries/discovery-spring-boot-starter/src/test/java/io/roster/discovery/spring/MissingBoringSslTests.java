@@ -20,6 +20,7 @@ import static org.awaitility.Awaitility.await;
 @ExtendWith(OutputCaptureExtension.class)
 @Isolated("sets system properties")
 @Tag("slow")
+@Tag("variant")
 class MissingBoringSslTests {
 
 	private final Properties original = (Properties) System.getProperties().clone();

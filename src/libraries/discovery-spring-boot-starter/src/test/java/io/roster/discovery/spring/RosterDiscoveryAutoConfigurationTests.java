@@ -77,6 +77,7 @@ class RosterDiscoveryAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void eachSpringCloudSwitchDisablesDiscovery() {
 		for (String property : new String[] { "spring.cloud.zookeeper.enabled",
 				"spring.cloud.zookeeper.discovery.enabled", "spring.cloud.discovery.enabled" }) {
@@ -100,6 +101,7 @@ class RosterDiscoveryAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void everySpellingOfFalseDisablesCuratorsLayout() {
 		for (String property : List.of("follow=off", "curator-layout=no", "curator-layout=0")) {
 			this.few.withPropertyValues("roster.discovery." + property)
@@ -110,6 +112,7 @@ class RosterDiscoveryAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void readsCuratorsLayoutUnlessAPropertySaysOtherwise() {
 		String mirror = RosterDiscoveryAutoConfiguration.CURATOR_MIRROR;
 		this.few.run((context) -> assertThat(context).hasBean(mirror));
@@ -131,6 +134,7 @@ class RosterDiscoveryAutoConfigurationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void worksWithoutActuatorWebClientAndRestClient() {
 		this.runner.withClassLoader(new FilteredClassLoader(HealthIndicator.class))
 			.run((context) -> assertThat(context).hasNotFailed().doesNotHaveBean("rosterHealthIndicator"));

@@ -128,6 +128,7 @@ class ServiceNamesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aRequiredDependencyMustBeThereWhenTheApplicationStarts() {
 		String required = DEPENDENCIES + "bikes.required=true";
 		start(DEPENDENCIES + "bikes.path=bike-svc", required).close();
@@ -136,6 +137,7 @@ class ServiceNamesTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void thePrefixAppliesToRegistrationsAndDependencies() {
 		String prefix = "spring.cloud.zookeeper.prefix=/team-a";
 		try (ConfigurableApplicationContext registered = TestApplication.application(ensemble)

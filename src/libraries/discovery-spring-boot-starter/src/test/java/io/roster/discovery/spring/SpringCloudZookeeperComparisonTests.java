@@ -105,6 +105,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void autoRegisterFalsePreventsTheRegistration(Discovery discovery) {
 		ConfigurableApplicationContext context = start(discovery, Unlisted.class, "unlisted");
@@ -113,6 +114,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void propertySourceOverridesTheDefaults(Discovery discovery) {
 		ConfigurableApplicationContext context = start(discovery, WithPropertySource.class, "annotated",
@@ -171,6 +173,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void switchesRemoveTheHeadersAndTheRegistrationButKeepTheAlias(Discovery discovery) {
 		ConfigurableApplicationContext context = start(discovery, Caller.class, "switched", PAY + "path=/acme/pay",
@@ -183,6 +186,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void missingRequiredDependencyFailsTheStart(Discovery discovery) {
 		assertThatThrownBy(
@@ -191,6 +195,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void dependencyBelowAPrefixFollowsInstancesOfBothKinds(Discovery discovery, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(discovery, Caller.class, "cart", ZOOKEEPER + "prefix=/team/a",
@@ -215,6 +220,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void unusualRegistrationsAreHandledAsDocumented(Discovery discovery) {
 		register(plainProvider, "invalid", 1, URI_SPEC + "/a b");
@@ -231,6 +237,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void uriSpecNeverSendsPlainHttpToTheTlsPort(Discovery discovery, CapturedOutput output) {
 		ConfigurableApplicationContext context = start(discovery, Caller.class, "dual",
@@ -243,6 +250,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void discoveryWorksWithoutTheAutoConfigurationOfDependencies(Discovery discovery) {
 		ConfigurableApplicationContext context = start(discovery, WithoutDependencies.class, "independent");
@@ -251,6 +259,7 @@ class SpringCloudZookeeperComparisonTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void startWarnsOnlyAboutIgnoredSettings(CapturedOutput output) {
 		start(Discovery.ROSTER, Caller.class, "usual", DISCOVERY + "uri-spec=" + URI_SPEC + "/api");
 		assertThat(output).doesNotContain("discovery ignores", "ignore the uri-spec");

@@ -76,6 +76,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void healthIsUnknownAndListsAreNotLoadedBeforeTheFirstConnection() {
 		this.runner.run((context) -> {
 			Health health = context.getBean(RosterDiscoveryHealthIndicator.class).health();
@@ -104,6 +105,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aHealthIndicatorOfTheApplicationWins() {
 		this.few.withUserConfiguration(OwnHealth.class)
 			.run((context) -> assertThat(context).hasBean("rosterHealthIndicator")
@@ -129,6 +131,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aReactiveApplicationHasTheEndpointAndTheHealthIndicator() {
 		new ReactiveWebApplicationContextRunner().withUserConfiguration(Application.class)
 			.withPropertyValues("spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
@@ -141,6 +144,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void worksWithoutHealth() {
 		this.few.withClassLoader(new FilteredClassLoader("org.springframework.boot.health"))
 			.run((context) -> assertThat(context).hasNotFailed()
@@ -171,6 +175,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void worksWithoutTheLoadBalancer() {
 		this.few.withClassLoader(new FilteredClassLoader("org.springframework.cloud.loadbalancer"))
 			.run((context) -> assertThat(context).hasNotFailed()
@@ -180,6 +185,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void worksWithoutWebClient() {
 		this.few.withClassLoader(new FilteredClassLoader("org.springframework.web.reactive"))
 			.run((context) -> assertThat(context).hasNotFailed()
@@ -188,6 +194,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void worksWithTheLoadBalancerSwitchedOff() {
 		this.runner.withPropertyValues("spring.cloud.loadbalancer.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed()
@@ -196,6 +203,7 @@ class RosterActuatorAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void withoutDiscoveryThereIsNothingToShow() {
 		this.runner
 			.withPropertyValues("roster.discovery.enabled=false",

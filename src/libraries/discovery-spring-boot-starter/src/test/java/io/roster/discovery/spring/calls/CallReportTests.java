@@ -104,6 +104,7 @@ class CallReportTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anIdleCallerDropsAnInstanceThatHasRestarted() throws Exception {
 		try (Peer dead = Peer.refusing(); Peer well = Peer.answeringAtOnce()) {
 			callers.replaceInstances("docks", dead, well);
@@ -125,6 +126,7 @@ class CallReportTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theReportIsRewrittenOnlyForARelevantChangeOrANewSession() throws Exception {
 		try (ConfigurableApplicationContext shop = TestApplication.start(ensemble, "shop");
 				Peer well = Peer.answeringAtOnce()) {

@@ -155,6 +155,7 @@ class ChoiceOfInstanceTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theSwitchTurnsEjectionsForFailuresOff() throws IOException {
 		serve("scooters", Map.of()).status = 500;
 		serve("scooters", Map.of());

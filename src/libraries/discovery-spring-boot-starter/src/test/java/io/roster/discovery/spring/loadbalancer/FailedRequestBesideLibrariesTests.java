@@ -74,6 +74,7 @@ class FailedRequestBesideLibrariesTests {
 
 	/** Resilience4j has no settings, and so interrupts a call after a second. */
 	@Test
+	@Tag("variant")
 	void anInstanceThatOutlastsTheTimeLimiterIsEjected() throws Exception {
 		try (Callers limited = Callers.withoutGateways(ensemble,
 				List.of(Neighbours.RESILIENCE4J, "spring.http.clients.imperative.factory=jdk"));

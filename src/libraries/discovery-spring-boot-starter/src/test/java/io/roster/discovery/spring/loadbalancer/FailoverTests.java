@@ -143,6 +143,7 @@ class FailoverTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void feignKeepsTheConnectTimeoutOfTheApplication() throws Exception {
 		callers.replaceInstances(this.service, closing(Peer.unreachable()), closing(Peer.answering()));
 		Request request = Request.create(Request.HttpMethod.GET, uri(this.service).toString(), Map.of(), null, null,
@@ -185,6 +186,7 @@ class FailoverTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aWebSocketToASilentHostGoesToTheNext() throws Exception {
 		Peer alive = closing(new WebSocketPeer());
 		callers.replaceInstances(this.service, closing(Peer.unreachable()), alive);

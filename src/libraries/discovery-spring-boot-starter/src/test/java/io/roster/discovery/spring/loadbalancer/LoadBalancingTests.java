@@ -132,6 +132,7 @@ class LoadBalancingTests {
 	/** {@code LeastRequests} sorts a list once, as long as it gets the same object. */
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void requestsGetTheSameListUntilTheInstancesChange() {
 		try (ConfigurableApplicationContext caller = TestApplication.startConsumer(ensemble,
 				"spring.cloud.discovery.client.simple.instances.bikes[0].uri=http://127.0.0.1:1")) {

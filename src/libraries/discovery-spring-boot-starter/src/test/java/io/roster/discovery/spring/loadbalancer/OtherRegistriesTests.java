@@ -51,6 +51,7 @@ import static org.awaitility.Awaitility.await;
 @ParameterizedClass
 @CsvSource({ "true, -1", "true, 1", "false, -1", "false, 1" })
 @Tag("slow")
+@Tag("variant")
 @SuppressWarnings("NullAway.Init") // the application starts once for all tests
 class OtherRegistriesTests {
 

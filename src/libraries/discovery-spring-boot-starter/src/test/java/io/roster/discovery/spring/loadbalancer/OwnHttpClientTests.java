@@ -106,6 +106,7 @@ class OwnHttpClientTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aFilterMayCallAnotherServerWithTheClientOfSpringBoot() throws Exception {
 		HttpClient jdk = HttpClient.newBuilder().followRedirects(Redirect.NORMAL).build();
 		// Each application that other tests close ends the event loops of those before
@@ -138,6 +139,7 @@ class OwnHttpClientTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aGatewayOnWebFluxMayFollowRedirects() throws Exception {
 		try (Callers gateway = Callers.with(HttpLibrary.REACTOR_NETTY, ensemble, 1,
 				List.of(FollowingGateway.PROPERTY + "=true"));
@@ -159,6 +161,7 @@ class OwnHttpClientTests {
 	 * It trusts an HTTPS application with a certificate of its own in the same way.
 	 */
 	@Test
+	@Tag("variant")
 	void theClientOfTestsKeepsItsOptions() {
 		try (Callers withoutCookies = Callers.withoutGateways(ensemble,
 				List.of("spring.http.clients.cookie-handling=disable"));
@@ -176,6 +179,7 @@ class OwnHttpClientTests {
 
 	/** Whatever Spring Boot's settings say. */
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource(names = { "REST_CLIENT", "WEB_CLIENT" })
 	void aCustomizerHasTheLastWordOnRedirects(ClientKind client) throws Exception {
 		List<String> properties = new ArrayList<>(HttpLibrary.JDK.properties());

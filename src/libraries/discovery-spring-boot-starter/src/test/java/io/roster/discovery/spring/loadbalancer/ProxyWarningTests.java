@@ -47,6 +47,7 @@ class ProxyWarningTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void theLoadBalancerNamesTheProxyAndTheSetting(CapturedOutput output) {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				ConfigurableApplicationContext caller = TestApplication

@@ -92,6 +92,7 @@ class ReserveTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void theLastLocalInstanceComesBeforeTheReserve(ClientKind client) throws Exception {
 		try (Peer home = Peer.answeringAtOnce(); Peer abroad = Peer.answeringAtOnce()) {
@@ -105,6 +106,7 @@ class ReserveTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@EnumSource
 	void anUploadThatAllLocalInstancesDropEjectsNoInstance(ClientKind client) throws Exception {
 		try (Peer.Dropping one = Peer.dropping();

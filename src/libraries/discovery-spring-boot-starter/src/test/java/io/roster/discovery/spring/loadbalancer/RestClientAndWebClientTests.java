@@ -143,6 +143,7 @@ class RestClientAndWebClientTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void theReadTimeoutOfSpringBootHolds() throws Exception {
 		open(Peer.silent());
 		assertThatThrownBy(() -> restClient().get().uri(uri(this.service)).retrieve().toBodilessEntity())

@@ -83,6 +83,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "spring.cloud.loadbalancer.retry.enabled=true",
 			"spring.cloud.loadbalancer.retry.enabled=false", "unset=true" })
 	void failoverReplacesSpringCloudsRetries(String property) {
@@ -106,6 +107,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void disablingSpringCloudsLoadBalancerDisablesBalancingAndFailover() {
 		this.runner.withPropertyValues("spring.cloud.loadbalancer.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed()
@@ -116,6 +118,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void worksWithoutWebClient() {
 		this.runner.withClassLoader(new FilteredClassLoader("org.springframework.web.reactive"))
 			.run((context) -> assertThat(context).hasNotFailed()
@@ -128,6 +131,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	 * last word.
 	 */
 	@Test
+	@Tag("variant")
 	void aCustomizerFromALaterAutoConfigurationIsApplied() {
 		this.runner.withUserConfiguration(WithLibrary.class)
 			.withPropertyValues("spring.http.clients.imperative.factory=jdk")
@@ -152,6 +156,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 
 	/** Each service has one of its own, and bikes has that of all others. */
 	@Test
+	@Tag("variant")
 	void everyConfigurationOfSpringCloudReadsTheDirectoryAndIsBalanced() {
 		List<String> configurations = List.of("default", "zone-preference", "health-check",
 				"request-based-sticky-session", "same-instance-preference", "weighted", "subset");
@@ -168,6 +173,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theCacheCanBeSwitchedOff() {
 		this.runner
 			.withPropertyValues("spring.cloud.loadbalancer.cache.enabled=false",
@@ -178,6 +184,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theLoadBalancerZoneAndTheMetadataZoneDefaultToEachOther() {
 		this.runner.run((context) -> assertThat(metadata(context)).isEmpty());
 		this.runner.withPropertyValues("spring.cloud.loadbalancer.zone=north")
@@ -207,6 +214,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void withoutAnotherRegistryARequestStaysOnItsThread() {
 		this.runner.run((context) -> {
 			ServiceInstanceListSupplier supplier = context.getBean(LoadBalancerClientFactory.class)
@@ -217,6 +225,7 @@ class RosterLoadBalancerAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aServiceThatOnlyAnotherClientKnowsIsBalancedToo() {
 		this.runner
 			.withPropertyValues("spring.cloud.discovery.client.simple.instances.legacy[0].uri=http://127.0.0.1:4711")

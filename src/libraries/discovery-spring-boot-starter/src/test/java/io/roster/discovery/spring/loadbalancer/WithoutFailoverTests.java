@@ -21,6 +21,7 @@ import static org.assertj.core.api.Assertions.assertThatRuntimeException;
  * Spring Cloud's own clients, which only call the load balancer back.
  */
 @Tag("slow")
+@Tag("variant")
 class WithoutFailoverTests {
 
 	private static LocalEnsemble ensemble;

@@ -82,6 +82,7 @@ class NacosChecksTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "register-enabled=false", "port=7001" })
 	void aTestWithEmbeddedRosterStarts(String setting) {
 		try (ConfigurableApplicationContext context = application(new String[] { NACOS + setting },
@@ -107,6 +108,7 @@ class NacosChecksTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theRemediesWorkAndEndTheWarnings(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = application(TRAPS,
 				"spring.cloud.zookeeper.connect-string=" + ensemble.connectString() + "/prod",
@@ -126,6 +128,7 @@ class NacosChecksTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "NAMESPACE, staging, namespace", "REGISTERENABLED, off, register-enabled" })
 	void environmentVariablesCountAsTheyDoForNacos(String variable, String value, String key) {
 		StandardEnvironment environment = new StandardEnvironment();
@@ -138,6 +141,7 @@ class NacosChecksTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anInstanceInALaneStartsOnlyIfItStaysOutOfNacos() {
 		String[] laptop = { Neighbours.NACOS_REGISTRATION, "roster.lane=anna",
 				NACOS + "graceful-shutdown-wait-time=0" };
@@ -149,6 +153,7 @@ class NacosChecksTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void defaultsAndEqualValuesNeedNoWarning(CapturedOutput output) {
 		application(new String[] { NACOS + "group=DEFAULT_GROUP", NACOS + "namespace=public", NACOS + "ip=127.0.0.1",
 				NACOS + "port=-1", NACOS + "service=${spring.application.name}", NACOS + "metadata.zone=north",
@@ -159,6 +164,7 @@ class NacosChecksTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationWithRostersOwnPropertiesStarts(CapturedOutput output) {
 		String[] nacos = { NACOS + "register-enabled=false", NACOS + "group=PROD" };
 		application(nacos, ZOOKEEPER + "register=true", "roster.discovery.root=/prod-servers").run().close();
@@ -167,6 +173,7 @@ class NacosChecksTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationThatDoesNotRegisterInRosterNeedsNoWarning(CapturedOutput output) {
 		application(new String[] { ZOOKEEPER + "register=false", NACOS + "ip=127.0.0.2", NACOS + "port=7001",
 				NACOS + "service=billing" })
@@ -179,6 +186,7 @@ class NacosChecksTests {
 	 * The conditions on this property compare its text, and only the warning converts it.
 	 */
 	@Test
+	@Tag("variant")
 	void aValueThatAWarningCannotReadDoesNotFailTheStart() {
 		try (ConfigurableApplicationContext context = application(HARMLESS, "spring.cloud.loadbalancer.enabled=never")
 			.run()) {
@@ -187,6 +195,7 @@ class NacosChecksTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void leftoverPropertiesNeedNoWarning(CapturedOutput output) {
 		for (String off : List.of("neighbours.nacos=false", NACOS + "enabled=false",
 				"roster.discovery.enabled=false")) {

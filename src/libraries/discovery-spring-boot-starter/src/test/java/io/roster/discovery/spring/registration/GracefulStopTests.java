@@ -139,6 +139,7 @@ class GracefulStopTests {
 
 	/** The lists of the application are stale then, but the ensemble is there. */
 	@Test
+	@Tag("variant")
 	void anInstanceAnswersAfterItHasLeftTheListsAlsoWhileARootIsRefused() throws Exception {
 		CuratorFramework client = consumer.getBean(CuratorFramework.class);
 		client.create().forPath("/refused");
@@ -183,6 +184,7 @@ class GracefulStopTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aFailingRegistryIsLoggedAndDoesNotPreventDeregistrationFromOthers(CapturedOutput output) {
 		SpringApplication application = TestApplication.application(ensemble);
 		application.addInitializers((context) -> {
@@ -200,6 +202,7 @@ class GracefulStopTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(classes = { OtherRegistration.class, SelfLeavingRegistration.class })
 	@SuppressWarnings("unchecked")
 	void anInstanceOfAnotherRegistryAloneHasAGracePeriodToo(Class<? extends AutoServiceRegistration> other) {
@@ -215,6 +218,7 @@ class GracefulStopTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aStopWithoutAnEnsembleSaysWhyTheApplicationIsStillListed(CapturedOutput output) {
 		try (LocalEnsemble stopped = LocalEnsemble.start(1)) {
 			ConfigurableApplicationContext context = TestApplication.start(stopped, "cut-off");

@@ -187,6 +187,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anInstanceWithoutRoomForAReasonIsTakenOutAnyway() throws Exception {
 		int room = InstanceFormat.LARGEST - dataOf(instances("bikes").get(0)).length();
 		try (ConfigurableApplicationContext context = start("large",
@@ -203,6 +204,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theReadinessOfAChildContextChangesNothing() {
 		try (ConfigurableApplicationContext context = start("with-child");
 				ConfigurableApplicationContext child = new SpringApplicationBuilder(Child.class).parent(context)
@@ -220,6 +222,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aFailedRegistrationIsNotReportedAsAFailedHealthCheck(CapturedOutput output) {
 		CountDownLatch started = new CountDownLatch(1);
 		SpringApplication application = TestApplication.application(ensemble,
@@ -241,6 +244,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theConfiguredHealthGroupIsFollowedAndMustExist() {
 		health = () -> Health.down().build();
 		try (ConfigurableApplicationContext context = start("grouped", "roster.discovery.health.group=liveness")) {
@@ -251,6 +255,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void twoServicesWhoseHealthChecksCallEachOtherBothComeUp() {
 		try (ConfigurableApplicationContext other = startCalling("other-of-two", "bikes");
 				ConfigurableApplicationContext third = startCalling("third-of-two", "fourth-of-two");
@@ -278,6 +283,7 @@ class HealthFollowingTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void healthFollowingCanBeDisabled() {
 		health = () -> Health.down().build();
 		try (ConfigurableApplicationContext context = start("unfollowed", "roster.discovery.health.enabled=false")) {

@@ -96,6 +96,7 @@ class OwnInstanceDataTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void publishedPortsReplaceThoseOfTheContainer() {
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "published",
 				"management.server.port=0", "spring.cloud.zookeeper.discovery.instance-port=18080",
@@ -107,6 +108,7 @@ class OwnInstanceDataTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@CsvSource({ "slash, server.servlet.context-path=/shop/, spring.mvc.servlet.path=/api/, /shop/api/actuator/health",
 			"relative, management.server.port=0, management.server.base-path=admin/, /admin/actuator/health",
 			"mapped, server.servlet.context-path=/, management.endpoints.web.path-mapping.health=ping, /actuator/ping" })
@@ -147,6 +149,7 @@ class OwnInstanceDataTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aNameThatIsNoHostNameIsWarnedOf(CapturedOutput output) {
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "bike_svc")) {
 			await().until(() -> instances("bike_svc").size() == 1);
@@ -155,6 +158,7 @@ class OwnInstanceDataTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aGracefulStopWarnsOfNothing(CapturedOutput output) {
 		ConfigurableApplicationContext context = TestApplication.start(ensemble, "quiet");
 		await().until(() -> instances("quiet").size() == 1);

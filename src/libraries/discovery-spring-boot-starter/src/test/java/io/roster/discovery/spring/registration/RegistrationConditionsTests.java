@@ -50,6 +50,7 @@ class RegistrationConditionsTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "spring.cloud.discovery.enabled", "spring.cloud.zookeeper.enabled",
 			"spring.cloud.zookeeper.discovery.enabled" })
 	void anApplicationWithoutDiscoveryStarts(String property) {
@@ -61,6 +62,7 @@ class RegistrationConditionsTests {
 	}
 
 	@ParameterizedTest
+	@Tag("variant")
 	@ValueSource(strings = { "spring.cloud.service-registry.auto-registration.enabled",
 			"spring.cloud.zookeeper.discovery.register" })
 	void anApplicationThatDoesNotRegisterReads(String property) {
@@ -70,6 +72,7 @@ class RegistrationConditionsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anApplicationWithoutAWebServerReads() {
 		SpringApplication application = TestApplication.application(ensemble);
 		application.setWebApplicationType(WebApplicationType.NONE);
@@ -136,6 +139,7 @@ class RegistrationConditionsTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void configurationFromTheEnsembleSharesTheOneConnection() {
 		try (LocalEnsemble own = LocalEnsemble.start(1);
 				ConfigurableApplicationContext context = TestApplication.application(own)

@@ -215,6 +215,7 @@ class RegistrationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void anApplicationThatCallsNobodyStartsAtOnceWithoutAnEnsemble() {
 		try (ConfigurableApplicationContext context = TestApplication.start(ensemble, "lonely",
 				"spring.cloud.zookeeper.connect-string=" + RefusingPort.address(),
@@ -240,6 +241,7 @@ class RegistrationTests {
 
 	@Test
 	@Tag("slow")
+	@Tag("variant")
 	void aStoppingApplicationDoesNotWaitForAnEnsembleThatIsAway() {
 		try (LocalEnsemble leaving = LocalEnsemble.start(1)) {
 			ConfigurableApplicationContext context = TestApplication.start(leaving, "alone",

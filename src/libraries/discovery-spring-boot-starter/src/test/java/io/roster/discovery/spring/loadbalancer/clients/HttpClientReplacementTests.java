@@ -132,6 +132,7 @@ class HttpClientReplacementTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aSilentHostIsNeverConnectedAlsoWithAReadTimeoutOfTwoSeconds() {
 		Map<String, CompletableFuture<Duration>> calls = new LinkedHashMap<>();
 		clients(this.runner, NONE.withReadTimeout(Duration.ofSeconds(2)))
@@ -154,6 +155,7 @@ class HttpClientReplacementTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void apacheRepeatsOtherRequestsAndWhatTheApplicationWants() throws IOException {
 		Map<String, Client> clients = clients(this.runner, NONE);
 		assertThat(arrivals(Objects.requireNonNull(clients.get("blocking http-components")), false)).isEqualTo(2);

@@ -49,6 +49,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * it.
  */
 @Tag("slow")
+@Tag("variant")
 class ReactiveExtensionsTests {
 
 	private static final List<String> events = new CopyOnWriteArrayList<>();
