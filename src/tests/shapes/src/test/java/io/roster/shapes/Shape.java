@@ -16,7 +16,7 @@ enum Shape {
 
 	/**
 	 * Returns the shapes that the property {@code shapes} names, or all for {@code all}.
-	 * The default is the shapes that each change must pass.
+	 * The default is the shape that each change must pass.
 	 */
 	static List<Shape> selected() {
 		String names = System.getProperty("shapes", "");
@@ -26,7 +26,7 @@ enum Shape {
 		if (!names.isEmpty()) {
 			return Stream.of(names.split(",")).map(Shape::valueOf).toList();
 		}
-		return List.of(JAR, BOOTSTRAP_STARTER);
+		return List.of(JAR);
 	}
 
 	/** With few processors, Java has other defaults than on most servers. */

@@ -179,8 +179,8 @@ class ConfigNextStartTests {
 			boolean always) throws Exception {
 		ConfigOperator operator = new ConfigOperator(ensemble, client, name, true);
 		operator.write("database.url=retired", "shop.price=2", "limit.number=3");
-		try (var server = running.contains("server") ? operator.run(Beans.class) : null;
-				var worker = running.contains("worker") ? operator.run(Worker.class) : null) {
+		try (var server = running.contains("server") ? operator.run(Beans.class, Neighbours.FEW) : null;
+				var worker = running.contains("worker") ? operator.run(Worker.class, Neighbours.FEW) : null) {
 			long revision = operator.write(step.split(" "));
 			long peers = Stream.of(server, worker).filter(Objects::nonNull).count();
 			Map.of("unrelated=1", byDefault, "roster.config.fallback=always", always).forEach((setting, starts) -> {

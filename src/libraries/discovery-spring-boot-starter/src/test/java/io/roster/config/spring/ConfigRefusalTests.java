@@ -10,6 +10,7 @@ import java.util.TreeMap;
 
 import io.roster.coordination.Coordination;
 import io.roster.discovery.ReportNode;
+import io.roster.discovery.spring.Neighbours;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import jakarta.validation.constraints.Min;
@@ -79,6 +80,15 @@ class ConfigRefusalTests {
 	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			ride.price       | 3,20      | '3,20' is not a number
 			ride.seats       | 0         | '0' must be greater than or equal to 1
+			""")
+	void anApplicationStartsWithABadValueAndUsesItsOwn(String property, String value, String reason,
+			CapturedOutput output) throws Exception {
+		assertStartsWithItsOwnValue(property, value, reason, output);
+	}
+
+	@ParameterizedTest
+	@Tag("variant")
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
 			ride.seats       | many      | 'many' is not a whole number
 			ride.pause       | soon      | 'soon' is not a duration such as 30s
 			ride.color       | PURPLE    | 'PURPLE' is not one of RED, GREEN
@@ -89,8 +99,13 @@ class ConfigRefusalTests {
 			sign.distance    | far       | 'far' is not a whole number
 			own.basis        | 3,20      | '3,20' is not a whole number
 			""")
-	void anApplicationStartsWithABadValueAndUsesItsOwn(String property, String value, String reason,
+	void anApplicationStartsWithOtherKindsOfBadValues(String property, String value, String reason,
 			CapturedOutput output) throws Exception {
+		assertStartsWithItsOwnValue(property, value, reason, output);
+	}
+
+	private static void assertStartsWithItsOwnValue(String property, String value, String reason, CapturedOutput output)
+			throws Exception {
 		String name = "start" + Math.abs((property + value).hashCode());
 		write(name, property, value);
 		write(name, "ride.label", "new");
@@ -260,7 +275,7 @@ class ConfigRefusalTests {
 	private static ConfigurableApplicationContext run(String name) {
 		SpringApplication application = TestApplication.application(ensemble, TestApplication.NO_SERVER,
 				"spring.cloud.config.enabled=false", "ride.label=old", "ride.stops[0]=Zoo", "ride.stops[1]=Park",
-				"tariff.zones[0]=A", "sign.distance=300", "own.basis=7", "own.number=${own.basis}");
+				"tariff.zones[0]=A", "sign.distance=300", "own.basis=7", "own.number=${own.basis}", Neighbours.FEW);
 		application.addPrimarySources(List.of(Rides.class));
 		return application.run("--spring.application.name=" + name, "--spring.config.import=zookeeper:",
 				"--spring.cloud.zookeeper.config.enabled=true");

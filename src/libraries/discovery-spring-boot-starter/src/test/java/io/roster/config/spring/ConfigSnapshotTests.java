@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 
 import io.roster.config.spring.beans.Verdict;
 import io.roster.discovery.report.ReportOnConfig.Note;
+import io.roster.discovery.spring.Neighbours;
 import io.roster.discovery.spring.TestApplication;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.RefusingPort;
@@ -284,11 +285,21 @@ class ConfigSnapshotTests {
 		assertThat(stateAtStart()).isEqualTo("275 production");
 	}
 
+	@Test
+	void deletedValuesDoNotComeBackFromTheFile() throws Exception {
+		assertValuesStayDeleted("/config/shop/price.cents", "/config/shop/database.url");
+	}
+
 	@ParameterizedTest
-	@ValueSource(strings = { "/config/shop/price.cents /config/shop/database.url", "/config/shop", "/config" })
-	void deletedValuesDoNotComeBackFromTheFile(String paths) throws Exception {
+	@Tag("variant")
+	@ValueSource(strings = { "/config/shop", "/config" })
+	void theValuesOfADeletedTreeDoNotComeBackFromTheFile(String path) throws Exception {
+		assertValuesStayDeleted(path);
+	}
+
+	private void assertValuesStayDeleted(String... paths) throws Exception {
 		start(REQUIRED, this.withFile).close();
-		for (String path : paths.split(" ")) {
+		for (String path : paths) {
 			this.operator.client().delete().deletingChildrenIfNeeded().forPath(path);
 		}
 		assertThat(stateAtStart()).isEqualTo("0 null");
@@ -338,7 +349,7 @@ class ConfigSnapshotTests {
 
 	private ConfigurableApplicationContext start(String... settings) {
 		SpringApplication application = TestApplication.application(this.ensemble, TestApplication.NO_SERVER,
-				"spring.cloud.config.enabled=false");
+				"spring.cloud.config.enabled=false", Neighbours.FEW);
 		application.addPrimarySources(List.of(Beans.class));
 		Stream<String> common = Stream.of("spring.application.name=shop", "spring.cloud.zookeeper.config.enabled=true",
 				"spring.cloud.zookeeper.connection-timeout=" + this.connectionTimeout,

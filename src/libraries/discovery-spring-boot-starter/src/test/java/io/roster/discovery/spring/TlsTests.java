@@ -27,8 +27,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.health.contributor.Health;
@@ -79,9 +77,18 @@ class TlsTests {
 		ensemble.close();
 	}
 
-	@ParameterizedTest
-	@ValueSource(booleans = { false, true })
-	void newFilesOfTheBundleAreUsedAndTheSessionStays(boolean imported, @TempDir Path files) throws Exception {
+	@Test
+	void newFilesOfTheBundleAreUsedAndTheSessionStays(@TempDir Path files) throws Exception {
+		assertRenewalKeepsTheSession(false, files);
+	}
+
+	@Test
+	@Tag("variant")
+	void theClientOfAnImportUsesNewFilesOfTheBundleToo(@TempDir Path files) throws Exception {
+		assertRenewalKeepsTheSession(true, files);
+	}
+
+	private static void assertRenewalKeepsTheSession(boolean imported, Path files) throws Exception {
 		write(files, client, server);
 		try (TcpProxy proxy = new TcpProxy(ensemble.connectString());
 				ConfigurableApplicationContext context = start(proxy.connectString(), Map.of("spring.config.import",

@@ -139,7 +139,17 @@ class LaneTests {
 	}
 
 	@Test
+	void noneOfFiveHundredMixedRequestsIsInTheWrongLane() {
+		assertMixedRequestsStayInTheirLanes(500);
+	}
+
+	@Test
+	@Tag("variant")
 	void noneOfTenThousandMixedRequestsIsInTheWrongLane() {
+		assertMixedRequestsStayInTheirLanes(10_000);
+	}
+
+	private static void assertMixedRequestsStayInTheirLanes(int count) {
 		Map<String, String> ways = Map.of("", "orders > bikes > prices", "lane=anna",
 				"orders > bikes@anna > prices@anna", "lane=nobody", "orders > bikes > prices",
 				// The gateways do not allow it.
@@ -155,7 +165,7 @@ class LaneTests {
 					.isEqualTo(ways.get(baggage));
 				return null;
 			};
-		}).limit(10_000).toList();
+		}).limit(count).toList();
 		atOnce(requests);
 	}
 

@@ -2,13 +2,13 @@ package io.roster.discovery.spring.loadbalancer;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.function.Predicate;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -118,18 +118,38 @@ class FailedRequestTests {
 		ensemble.close();
 	}
 
-	/** The slow ones begin. */
 	@TestFactory
 	List<DynamicTest> eachFailureCausesTheExpectedRetryAndEjection() {
+		return failureTests((failure) -> !failure.isSlow());
+	}
+
+	@TestFactory
+	@Tag("variant")
+	List<DynamicTest> eachTimeoutAndInterruptCausesTheExpectedRetryAndEjection() {
+		return failureTests(Failure::isSlow);
+	}
+
+	private static List<DynamicTest> failureTests(Predicate<Failure> selection) {
 		return Arrays.stream(Failure.values())
-			.sorted(Comparator.comparing(Failure::isSlow).reversed())
+			.filter(selection)
 			.flatMap((failure) -> GROUPS.stream().flatMap((group) -> group.tests(failure)))
 			.toList();
 	}
 
 	@TestFactory
+	List<DynamicTest> serverErrorsCountAgainstAnInstance() {
+		return sicknessTests((sickness) -> sickness == Sickness.ANSWERS_500);
+	}
+
+	@TestFactory
+	@Tag("variant")
 	List<DynamicTest> onlyTheOwnServerErrorsOfAnInstanceCountAgainstIt() {
+		return sicknessTests((sickness) -> sickness != Sickness.ANSWERS_500);
+	}
+
+	private static List<DynamicTest> sicknessTests(Predicate<Sickness> selection) {
 		return Arrays.stream(Sickness.values())
+			.filter(selection)
 			.flatMap((sickness) -> GROUPS.stream().flatMap((group) -> group.tests(sickness)))
 			.toList();
 	}

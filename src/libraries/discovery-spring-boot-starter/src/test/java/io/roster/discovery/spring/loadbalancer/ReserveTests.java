@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.EnumSource.Mode;
 
 import org.springframework.http.HttpMethod;
 
@@ -37,6 +38,8 @@ import static org.awaitility.Awaitility.await;
  */
 @Tag("slow")
 class ReserveTests {
+
+	private static final String MAIN_CLIENTS = "REST_CLIENT|WEB_CLIENT|FEIGN|WEBMVC_GATEWAY|WEBFLUX_GATEWAY";
 
 	private static final AtomicInteger services = new AtomicInteger();
 
@@ -64,8 +67,19 @@ class ReserveTests {
 	}
 
 	@ParameterizedTest
-	@EnumSource
+	@EnumSource(mode = Mode.MATCH_ALL, names = MAIN_CLIENTS)
 	void requestsGoToTheReserveOnlyWhileAllLocalInstancesAreDead(ClientKind client) throws Exception {
+		assertReserveIsUsedOnlyWhileLocalInstancesAreDead(client);
+	}
+
+	@ParameterizedTest
+	@Tag("variant")
+	@EnumSource(mode = Mode.MATCH_NONE, names = MAIN_CLIENTS)
+	void theOtherClientsUseTheReserveInTheSameWay(ClientKind client) throws Exception {
+		assertReserveIsUsedOnlyWhileLocalInstancesAreDead(client);
+	}
+
+	private void assertReserveIsUsedOnlyWhileLocalInstancesAreDead(ClientKind client) throws Exception {
 		try (Peer home = Peer.answeringAtOnce();
 				Peer abroad = Peer.answeringAtOnce();
 				Peer back = Peer.answeringAtOnce()) {
