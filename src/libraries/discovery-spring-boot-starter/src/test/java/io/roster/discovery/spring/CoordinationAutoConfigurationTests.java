@@ -40,6 +40,7 @@ class CoordinationAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void theApplicationMayUseTheBeanNameWithoutThePrefix() {
 		this.runner.withBean("coordination", String.class, () -> "own")
 			.run((context) -> assertThat(context).hasSingleBean(Coordination.class)

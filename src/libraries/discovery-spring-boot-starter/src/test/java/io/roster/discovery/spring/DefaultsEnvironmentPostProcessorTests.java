@@ -2,6 +2,7 @@ package io.roster.discovery.spring;
 
 import java.util.Map;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.boot.SpringApplication;
@@ -37,6 +38,7 @@ class DefaultsEnvironmentPostProcessorTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void aConfigurationFileWinsInARealStart() {
 		SpringApplication application = new SpringApplicationBuilder(Object.class).web(WebApplicationType.NONE)
 			.properties("spring.main.banner-mode=off")

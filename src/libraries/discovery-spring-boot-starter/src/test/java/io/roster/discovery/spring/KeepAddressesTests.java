@@ -5,6 +5,7 @@ import org.apache.curator.framework.CuratorFramework;
 import org.apache.zookeeper.ZooKeeper;
 import org.apache.zookeeper.admin.ZooKeeperAdmin;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -33,6 +34,7 @@ class KeepAddressesTests {
 
 	/** Curator's {@code reconfig()} needs a {@link ZooKeeperAdmin}. */
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(strings = { "", "optional:zookeeper:" })
 	void theHandleIsAZooKeeperAdminByDefault(String imports) throws Exception {
 		try (ConfigurableApplicationContext context = TestApplication.startConsumer(this.ensemble,

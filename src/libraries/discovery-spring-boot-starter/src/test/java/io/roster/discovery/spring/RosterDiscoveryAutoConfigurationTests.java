@@ -127,6 +127,7 @@ class RosterDiscoveryAutoConfigurationTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void beansOfTheApplicationWin() {
 		this.runner.withUserConfiguration(OwnCoordination.class)
 			.run((context) -> assertThat(context).hasSingleBean(Coordination.class).hasBean("ownCoordination"));

@@ -27,6 +27,7 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
 import jakarta.annotation.PostConstruct;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -77,6 +78,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * Each nested class with {@link Copies} is a small application, which names all values
  * that a change would not reach.
  */
+@Tag("slow")
 class OldCopiesTests {
 
 	private static final Logger log = LoggerFactory.getLogger(OldCopiesTests.class);

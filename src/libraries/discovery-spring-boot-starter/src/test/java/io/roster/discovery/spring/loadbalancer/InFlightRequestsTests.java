@@ -10,6 +10,7 @@ import java.util.function.UnaryOperator;
 import io.micrometer.observation.ObservationRegistry;
 import io.roster.discovery.balance.Attempts;
 import io.roster.discovery.spring.calls.CalledServices;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import org.springframework.cloud.client.DefaultServiceInstance;
@@ -66,6 +67,7 @@ class InFlightRequestsTests {
 	}
 
 	@Test
+	@Tag("slow")
 	void anAbandonedRequestEndsWhenItIsGarbageCollected() {
 		begin();
 		begin();

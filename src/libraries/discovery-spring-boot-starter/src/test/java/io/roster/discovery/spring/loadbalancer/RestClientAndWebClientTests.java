@@ -41,6 +41,7 @@ import static org.awaitility.Awaitility.await;
 /**
  * What the users of {@code RestClient} and {@code WebClient} may do beside plain calls.
  */
+@Tag("slow")
 class RestClientAndWebClientTests {
 
 	private static final AtomicInteger SERVICES = new AtomicInteger();
@@ -142,7 +143,6 @@ class RestClientAndWebClientTests {
 	}
 
 	@Test
-	@Tag("slow")
 	@Tag("variant")
 	void theReadTimeoutOfSpringBootHolds() throws Exception {
 		open(Peer.silent());

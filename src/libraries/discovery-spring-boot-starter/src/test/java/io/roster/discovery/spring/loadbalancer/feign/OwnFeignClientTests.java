@@ -133,6 +133,7 @@ class OwnFeignClientTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(booleans = { true, false })
 	void adviceRunsOnceForEachRequest(boolean proxyTargetClass) throws IOException {
 		ProxyFactory proxy = new ProxyFactory(
@@ -144,6 +145,7 @@ class OwnFeignClientTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@ValueSource(booleans = { true, false })
 	void aTransformerThatIsNoBeanRunsForEachAttempt(boolean retrying) throws IOException {
 		List<LoadBalancerFeignRequestTransformer> transformers = List.of((request, instance) -> {
@@ -203,6 +205,7 @@ class OwnFeignClientTests {
 	}
 
 	@ParameterizedTest
+	@Tag("slow")
 	@CsvSource({ "2, false", "40, false", "2, true", "40, true" })
 	void aPutWithAWrongContentLengthFailsOnceAndEjectsNoInstance(String length, boolean subclass) {
 		String name = "healthy-" + this.service;
