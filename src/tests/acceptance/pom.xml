@@ -93,6 +93,20 @@
       <artifactId>spring-boot-starter-webmvc</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- SubcommandsIT runs the command in its own process. -->
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-command</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.roster</groupId>
+      <artifactId>roster-command</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
     <!-- These dependencies only set the build order. The tests start the executable jars. -->
     <dependency>
       <groupId>io.roster</groupId>
@@ -110,19 +124,6 @@
     <dependency>
       <groupId>io.roster</groupId>
       <artifactId>lock-service</artifactId>
-      <version>${project.version}</version>
-      <type>pom</type>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.roster</groupId>
-      <artifactId>roster-command</artifactId>
       <version>${project.version}</version>
       <type>pom</type>
       <scope>test</scope>

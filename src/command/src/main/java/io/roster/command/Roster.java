@@ -125,22 +125,21 @@ public final class Roster implements RootCommand {
 		return COMMANDS.containsKey(word);
 	}
 
-	/** Runs a command, and returns its exit code. */
+	/** Disables logging in this JVM, runs a command, and returns its exit code. */
 	static int run(String... args) {
+		// The command prints its own messages.
+		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
+		System.setProperty("slf4j.internal.verbosity", "WARN");
 		return run(new Terminal(), args);
 	}
 
 	/**
 	 * Runs a command with the given terminal, or prints the help if there are no
-	 * arguments. Sets system properties that disable logging and unused picocli
-	 * converters.
+	 * arguments. Sets a system property that disables unused picocli converters.
 	 * @return the command's exit code, 0 for the help, 64 if an argument is not valid
 	 * UTF-8, or 1 if the command succeeded but its output could not be written
 	 */
 	static int run(Terminal terminal, String... args) {
-		// Disable logging, because the command prints its own messages.
-		System.setProperty("slf4j.provider", "org.slf4j.helpers.NOP_FallbackServiceProvider");
-		System.setProperty("slf4j.internal.verbosity", "WARN");
 		// No option needs these converters, and picocli would load all of them.
 		System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
 		Roster roster = new Roster(terminal);

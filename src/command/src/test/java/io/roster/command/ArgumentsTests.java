@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -24,8 +24,7 @@ class ArgumentsTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "status", "events", "services", "drain", "undrain", "lock", "locks", "revoke", "config",
-			"config set", "config undo", "backup", "restore", "teams", "teams add", "doctor", "completion", "manual" })
+	@MethodSource("io.roster.command.Subcommands#names")
 	void eachCommandHasAHelp(String command) {
 		assertThat(this.server.run((command + " --help").split(" ")).lines()).first()
 			.asString()

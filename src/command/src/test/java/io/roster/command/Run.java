@@ -21,9 +21,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 public record Run(int code, String out, String err) {
 
 	public static Run of(String... args) {
+		return of(new ByteArrayOutputStream(), args);
+	}
+
+	/** Runs the command with a buffer whose output another thread can read meanwhile. */
+	public static Run of(ByteArrayOutputStream out, String... args) {
 		// In Git Bash on Windows, picocli colors the help even without a terminal.
 		System.setProperty("picocli.ansi", "false");
-		ByteArrayOutputStream out = new ByteArrayOutputStream();
 		ByteArrayOutputStream err = new ByteArrayOutputStream();
 		int code = Roster.run(new Terminal(out, err), args);
 		return new Run(code, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));

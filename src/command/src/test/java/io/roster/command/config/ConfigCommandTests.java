@@ -2,8 +2,6 @@ package io.roster.command.config;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -13,7 +11,6 @@ import io.roster.command.StubServer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,11 +31,6 @@ class ConfigCommandTests {
 	@Test
 	void oneValueIsPrintedAlone() {
 		assertThat(this.server.run("config", "get", "bikesvc", "price").lines()).containsExactly("3");
-	}
-
-	@Test
-	void anUnknownPropertyExitsWith1() {
-		this.server.run("config", "get", "bikesvc", "prize").assertFailed(1, "no property prize");
 	}
 
 	@Test
@@ -98,25 +90,6 @@ class ConfigCommandTests {
 	}
 
 	@Test
-	void onlyAnOperatorGetsOrExportsASecret() {
-		this.server.answer("GET /config", "{'applications':[{'name':'db'}]}");
-		this.server.answer("GET /config/db",
-				"{'properties':{'password':{'value':'******','masked':true},'pool':{'value':'5'}}}");
-		this.server.answerWithSecrets("GET /config/db", 403, "{}");
-		this.server.run("config", "get", "db", "password").assertFailed(1, "these credentials may not read");
-		assertThat(this.server.run("config", "get", "db", "pool").lines()).containsExactly("5");
-		Run export = this.server.run("config", "export", "db");
-		export.assertFailed(0, "in place of the secrets of db");
-		assertThat(export.out()).contains("******");
-
-		this.server.answerWithSecrets("GET /config/db", 200, "{'properties':{'password':{'value':'s3cret'}}}");
-		assertThat(this.server.run("config", "get", "db", "password").lines()).containsExactly("s3cret");
-		assertThat(this.server.run("config", "export", "db").out()).contains("s3cret");
-		assertThat(this.server.run("config", "get", "db", "--json").out()).doesNotContain("s3cret");
-		assertThat(this.server.run("config", "get", "db", "--json", "--show-secrets").out()).contains("s3cret");
-	}
-
-	@Test
 	void requireUseFailsIfASecretWasOverwritten() {
 		this.server.answer("GET /config/db", "{'properties':{'password':{'value':'******','masked':true,'version':'9',"
 				+ "'usage':{'instances':1,'states':[{'state':'IN_USE','count':1}]}}}}");
@@ -141,37 +114,10 @@ class ConfigCommandTests {
 	}
 
 	@Test
-	void aWarningOfTheServerIsPrintedOnce(@TempDir Path folder) throws Exception {
-		this.server.answer("GET /config/bikesvc", """
-				{'instances':0,'properties':{'price':{'value':'3','usage':{'states':[],'warnings':['no effect']}}}}""");
-		this.server.answer("POST /config/bikesvc/file/diff", """
-				{'changes':[],'unchanged':[{'key':'price','before':'3','value':'3'}],'warnings':['no effect']}""");
-		Path file = Files.writeString(folder.resolve("bikesvc.yml"), "price: 3");
-		assertThat(this.server.run("config", "set", "bikesvc", "price", "3").err()).containsOnlyOnce("no effect");
-		assertThat(this.server.run("config", "import", "bikesvc", file.toString()).err()).containsOnlyOnce("no effect");
-	}
-
-	@Test
-	void withoutInstancesTheHintNamesARunner() {
-		this.server.answer("GET /config/bikesvc", "{'application':'bikesvc','instances':0,'properties':{}}");
-		assertThat(this.server.run("config", "set", "bikesvc", "price", "4").err()).contains("no running instance",
-				"ApplicationRunner");
-	}
-
-	@Test
 	void requireUseFailsIfTheValueWasOverwritten() {
 		this.server.answer("GET /config/bikesvc", "{'instances':1,'properties':{'price':{'value':'3','version':'7',"
 				+ "'usage':{'instances':1,'states':[{'state':'IN_USE','count':1}]}}}}");
 		this.server.run("config", "set", "bikesvc", "price", "4", "--require-use").assertFailed(75, "somebody else");
-	}
-
-	@Test
-	void aRefusedDeletionIsShown() {
-		this.server.answer("GET /config/bikesvc", "{'properties':{},'deleted':{'price':{'instances':1,"
-				+ "'states':[{'state':'REFUSED','count':1,'examples':[{'instance':'a','reason':'is needed'}]}]}}}");
-		assertThat(this.server.run("config", "get", "bikesvc").out()).contains("(deleted)",
-				"deletion refused by 1 of 1", "! price: refused by a: is needed");
-		this.server.run("config", "get", "bikesvc", "price").assertFailed(1, "is needed");
 	}
 
 	@Test
@@ -218,30 +164,6 @@ class ConfigCommandTests {
 		else {
 			assertThat(run.err()).doesNotContain("gap");
 		}
-	}
-
-	@Test
-	void revertWritesThePreviousVersion() throws Exception {
-		this.server.answer("PUT /config/bikesvc/price", "{'value':'2'}");
-		this.server.answer("GET /config/bikesvc/price/versions",
-				"{'versions':[{'version':'7','value':'3'},{'version':'5','value':'2'}]}");
-		assertThat(this.server.run("config", "revert", "bikesvc", "price").lines()).contains("+ price=2");
-		assertThat(this.server.lastChange().json()).isEqualTo(Map.of("value", "2", "reason", "back to version 5"));
-		this.server.run("config", "revert", "bikesvc", "price", "6").assertFailed(1, "no such version");
-	}
-
-	@Test
-	void revertOfANewPropertyPointsToUndo() {
-		this.server.answer("GET /config/bikesvc/price/versions", "{'versions':[{'version':'7','value':'3'}]}");
-		this.server.run("config", "revert", "bikesvc", "price")
-			.assertFailed(1, "there is no such version", "roster config undo bikesvc 7",
-					"roster config unset bikesvc price");
-	}
-
-	@Test
-	void anUnknownApplicationExitsWith1() {
-		this.server.answer("GET /config/typo", "{'properties':{}}");
-		this.server.run("config", "get", "typo").assertFailed(1, "typo has no properties");
 	}
 
 	@Test

@@ -119,15 +119,6 @@ class ConfigStepsTests {
 		this.server.run("config", "undo", "shop", "--dry-run").assertFailed(69, "ZooKeeper");
 	}
 
-	@Test
-	void theHistoryMarksUndosAndRollbacks() {
-		this.server.answer(STEPS, """
-				{'steps':[{'version':'9','reason':'too cheap','reversal':{'kind':'ROLLBACK','step':'5'},'changes':[]},
-				{'version':'8','reason':'Undo of step 7','reversal':{'kind':'UNDO','step':'7'},'changes':[]}]}""");
-		assertThat(this.server.run("config", "history", "shop").lines()).map((line) -> line.replaceAll(" +", " "))
-			.contains("9 Rollback to step 5: too cheap", "8 Undo of step 7");
-	}
-
 	@ParameterizedTest
 	@CsvSource({ "UNDO, is itself an undo", "ROLLBACK, is itself a rollback" })
 	void theUndoOfAReversalAsksAtATerminalAndWarnsElsewhere(String risk, String warning) {
@@ -178,22 +169,6 @@ class ConfigStepsTests {
 	}
 
 	@Test
-	void aRollbackNeedsForceToDeleteMostValues() throws Exception {
-		this.server.answer(ROLLBACK_PREVIEW, DELETES_MOST);
-		this.server.answer(ROLLBACK, "{'version':'9'}");
-		this.server.run("config", "rollback", "shop", "7").assertFailed(1, "1 of the 1 values of shop", "--force");
-		assertThat(this.server.run("config", "rollback", "shop", "7", "--force", "--dry-run").lines())
-			.contains("- price=4", "This is a dry run. Nothing was changed.");
-		assertThat(this.server.calls()).doesNotContain(ROLLBACK);
-		assertThat(this.server.run("config", "rollback", "shop", "7", "--force").lines()).endsWith("Written.",
-				"In use by 1 of 1.");
-
-		this.server.answer(ROLLBACK, 409, "{'detail':'not certain'}");
-		this.server.run("config", "rollback", "shop", "7", "--force", "--why", "sale").assertFailed(1, "not certain");
-		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("version", "7", "force", true, "reason", "sale"));
-	}
-
-	@Test
 	void aRollbackThatSomebodyElseHasJustMadeSucceedsWithoutClaimingAWrite() {
 		this.server.answer(ROLLBACK_PREVIEW, PREVIEW);
 		this.server.answer(ROLLBACK, "{'changes':[]}");
@@ -210,16 +185,6 @@ class ConfigStepsTests {
 		run.assertFailed(1, "changed since the preview");
 		assertThat(run.out()).doesNotContain("Written");
 		assertThat(this.server.lastRequest().json()).containsEntry("fingerprint", "seen");
-	}
-
-	@Test
-	void aRollbackToBeforeAStepNamesThatStep() throws Exception {
-		this.server.answer("GET /config/shop/history/rollback?before=7", PREVIEW);
-		this.server.answer(ROLLBACK, 412, "{'detail':'somebody is writing'}");
-		Run run = this.server.run("config", "rollback", "shop", "--before", "7");
-		run.assertFailed(1, "somebody is writing");
-		assertThat(run.out()).startsWith("Rollback to before step 7 ");
-		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("before", "7", "force", false));
 	}
 
 	@Test

@@ -113,13 +113,6 @@ class EventsCommandTests {
 	}
 
 	@Test
-	void anUnknownHostExitsWith1() {
-		this.server.answer("GET /hosts/vm/history", "{'events':[]}");
-		this.server.answer("GET /hosts/vm", 404, "{'type':'urn:roster:problem:no-such-host','detail':'vm has none.'}");
-		this.server.run("events", "--host", "vm").assertFailed(1, "vm has none.");
-	}
-
-	@Test
 	void aServiceHasTheEventsOfItsLanes() {
 		String at = Instant.now().minusSeconds(60).toString();
 		answer("GET /events?limit=1000&after=0", """
@@ -136,16 +129,6 @@ class EventsCommandTests {
 				(line) -> assertThat(line).endsWith("maps@gone  a registered"),
 				(line) -> assertThat(line).endsWith("canary     share of the lane: 5% → 20%, by ann"),
 				(line) -> assertThat(line).endsWith("gone       share of the lane: 1% → 0%, by ann"));
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "job/daily", "job%2Fdaily" })
-	void aLockHasItsSlashesInTheTextOnly(String name) throws Exception {
-		answer(AUDIT, "{'records':[{'at':'%s','change':'REVOKED','lock':'%s','owner':'ann'}]}".formatted(Instant.now(),
-				"job%2Fdaily"));
-		assertThat(this.server.run("events", name).lines()).last().asString().endsWith("job/daily  holder ann revoked");
-		assertThat(this.server.run("events", name, "--json").json().getArray("events").getObject(0))
-			.containsEntry("name", "job%2Fdaily");
 	}
 
 	@Test
@@ -171,21 +154,10 @@ class EventsCommandTests {
 		assertThat(this.server.run("events", "ZooKeeper").lines()).last().asString().endsWith("member 2 leads again");
 	}
 
-	@Test
-	void missingRevocationsAreNamed() {
-		this.server.answer(AUDIT + HOUR, 403, "{'detail':'Needs the role operator.'}");
-		this.server.run("events").assertFailed(0, "revocations are not shown", "operator");
-	}
-
 	@ParameterizedTest
 	@ValueSource(strings = { "shop", "maps", "a", "ZooKeeper" })
 	void aKnownNameMayHaveNoEvents(String name) {
 		assertThat(this.server.run("events", name).lines()).containsExactly("Nothing happened in the last 1h.");
-	}
-
-	@Test
-	void anUnknownNameExitsWith1() {
-		this.server.run("events", "typo").assertFailed(1, "typo");
 	}
 
 	@Test

@@ -1,7 +1,6 @@
 package io.roster.command.locks;
 
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Map;
 
 import io.roster.command.StubServer;
@@ -10,7 +9,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -51,12 +49,6 @@ class LockCommandsTests {
 	}
 
 	@Test
-	void bothFormsOfANameAreTheSameLock() {
-		assertThat(this.server.run("locks", "invoices%2F7 a").lines())
-			.isEqualTo(this.server.run("locks", NAME).lines());
-	}
-
-	@Test
 	void tasksAreListedApartFromLocks() {
 		this.server.answer("GET /lock-service/locks", """
 				{'locks':[{'name':'task:Shop.mail:0123abcd','holders':1,'waiters':0,
@@ -69,37 +61,12 @@ class LockCommandsTests {
 	}
 
 	@Test
-	void aTaskShowsTheApplicationOfItsClaim() {
-		this.server.answer("GET /lock-service/locks", """
-				{'locks':[{'name':'task:Shop.mail:0123abcd','holders':1,'waiters':0,'application':'shop\\u001b',
-				'task':{'name':'Shop.mail','due':'2020-01-15T04:00:00Z'}}]}""");
-
-		List<String> lines = this.server.run("locks").lines();
-
-		assertThat(lines.get(2)).endsWith("APPLICATION");
-		assertThat(lines.get(3)).endsWith("task:Shop.mail:0123abcd  shop\\u001b");
-	}
-
-	@Test
-	void aQueueHasHoldersAndWaiters() {
-		assertThat(this.server.run("locks", NAME).lines()).containsExactly("       OWNER  SINCE  LEASE",
-				"holds  ann    1m 1s  l1", "waits  bob    2s     l2");
-	}
-
-	@Test
 	void theOnlyHolderIsRevoked() throws Exception {
 		this.server.answer("POST " + LOCK + "/leases/l1/revoke", "{'state':'REVOKED'}");
 		assertThat(this.server.run("revoke", NAME, "--why", "it hangs").lines()).singleElement()
 			.asString()
 			.contains("ann: REVOKED", "20s");
 		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("reason", "it hangs"));
-	}
-
-	@Test
-	void forceDeletesTheNamedLease() {
-		this.server.answer("DELETE " + LOCK + "/leases/l2?reason=a%26b", "{'state':'RELEASED'}");
-		assertThat(this.server.run("revoke", NAME, "l2", "--force", "--why", "a&b").lines())
-			.containsExactly("bob: RELEASED");
 	}
 
 	@Test
@@ -118,36 +85,6 @@ class LockCommandsTests {
 		assertThat(this.server.calls()).isEmpty();
 	}
 
-	@ParameterizedTest
-	@CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-			[]                              | nobody holds
-			[{'lease':'l1'},{'lease':'l2'}] | has 2 holders
-			[{'node':'lock-1'}]             | --force
-			""")
-	void nothingIsRevokedWithoutExactlyOneLease(String holders, String message) {
-		this.server.answer("GET " + LOCK, "{'waiters':[],'holders':" + holders + "}");
-		this.server.run("revoke", NAME, "--why", "test").assertFailed(1, message);
-		assertThat(this.server.calls()).containsExactly("GET " + LOCK);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "--why=test", "--why=test --json" })
-	void aLeaseThatTheLockNeverHadExitsWith1(String options) {
-		this.server.answer("GET /lock-service/locks/typo", "{'holders':[],'waiters':[]}");
-		this.server.answer("POST /lock-service/locks/typo/leases/l1/revoke", "{'state':'GONE'}");
-		this.server.answer("GET /lock-service/audit?after=0", audit("other"));
-		this.server.run(("revoke typo l1 " + options).split(" ")).assertFailed(1, "typo has no holder or waiter l1");
-	}
-
-	@Test
-	void aRevocationCanBeRepeated() {
-		this.server.answer("GET " + LOCK, "{'holders':[],'waiters':[]}");
-		this.server.answer("POST " + LOCK + "/leases/l1/revoke", "{'state':'GONE'}");
-		this.server.answer("GET /lock-service/audit?after=0", audit("invoices%2F7 a"));
-		assertThat(this.server.run("revoke", NAME, "l1", "--why", "test").lines())
-			.containsExactly("It had already ended.");
-	}
-
 	@Test
 	void aStaleQueueIsMarkedAndNothingIsRevoked() throws Exception {
 		this.server.answer("GET " + LOCK, 200,
@@ -157,10 +94,6 @@ class LockCommandsTests {
 		assertThat(this.server.run("locks", NAME, "--json").json()).containsEntry("stale", true);
 		this.server.run("revoke", NAME, "--why", "test").assertFailed(69, "ZooKeeper");
 		assertThat(this.server.calls()).containsOnly("GET " + LOCK);
-	}
-
-	private static String audit(String lock) {
-		return "{'records':[{'revision':'1','change':'REVOKED','lock':'" + lock + "','lease':'l1'}]}";
 	}
 
 }

@@ -3,13 +3,11 @@ package io.roster.command.services;
 import java.util.List;
 import java.util.Map;
 
-import com.grack.nanojson.JsonParser;
 import io.roster.command.Run;
 import io.roster.command.StubServer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -34,14 +32,6 @@ class HostCommandsTests {
 				"maps@ann  [fd00::1]:80  UP             a   \\u001b");
 		assertThat(this.server.run("services", "--host", "[fd00::1]", "--json").json().getArray("instances"))
 			.hasSize(1);
-	}
-
-	@ParameterizedTest
-	@ValueSource(strings = { "services", "services --json", "drain", "undrain" })
-	void aHostWithoutInstancesExitsWith1(String command) {
-		this.server.answer("GET /config", "{}");
-		answerAll(404, NO_SUCH_HOST);
-		this.server.run((command + " --host vm").split(" ")).assertFailed(1, "vm has none.");
 	}
 
 	@Test
@@ -76,22 +66,6 @@ class HostCommandsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "drain, --out-of-service, outOfService", "drain, --force, force", "drain, --dry-run, dryRun",
-			"undrain, --out-of-service, outOfService", "undrain, --dry-run, dryRun" })
-	void eachOptionReachesTheServer(String command, String option, String field) throws Exception {
-		answerAll(200, result("UP", false, ""));
-		assertThat(this.server.run(command, "--host", "vm", option, "--json").json()).containsEntry("host", "vm");
-		assertThat(this.server.lastRequest().json()).containsEntry(field, true);
-	}
-
-	@Test
-	void anInstanceThatMayRecoverOnADrainedHostIsNamed() {
-		this.server.answer(DRAIN, result("DRAINING", false, "",
-				entry("maps", "UNCHANGED", "OUT_OF_SERVICE").replace("{'by':'ann'}", "null")));
-		this.server.run("drain", "--host", "vm").assertFailed(0, "when they recover: maps vm:80");
-	}
-
-	@ParameterizedTest
 	@ValueSource(strings = { "drain", "undrain" })
 	void thePreviewOfADryRunIsACondition(String command) {
 		String call = "POST /hosts/vm/" + command;
@@ -99,26 +73,6 @@ class HostCommandsTests {
 		this.server.answer(call + "?fingerprint=p1", 412, "{'detail':'The preview no longer applies.'}");
 		assertThat(this.server.run(command, "--host", "vm", "--dry-run").out()).contains("add --fingerprint p1");
 		this.server.run(command, "--host", "vm", "--fingerprint", "p1").assertFailed(1, "no longer applies");
-	}
-
-	@Test
-	void aRefusedDrainNamesTheServices() throws Exception {
-		this.server.answer(DRAIN, 409, "{'type':'urn:roster:problem:last-instances','services':['cart','maps']}");
-		Run run = this.server.run("drain", "--host", "vm", "--json");
-		run.assertFailed(1, "nothing was changed", "cart, maps", "--force");
-		assertThat(JsonParser.object().from(run.out())).containsEntry("lastOf", List.of("cart", "maps"))
-			.containsEntry("instances", List.of());
-	}
-
-	@Test
-	void aDryRunHasTheExitCodeOfTheDrain() throws Exception {
-		this.server.answer(DRAIN, result("DRAINING", true, "'cart'", entry("cart", "CHANGED", "UP")));
-		Run run = this.server.run("drain", "--host", "vm", "--dry-run");
-		run.assertFailed(1, "would be refused", "cart");
-		assertThat(run.out()).contains("would change", "This is a dry run.");
-		assertThat(this.server.lastRequest().json()).containsEntry("dryRun", true).containsEntry("force", true);
-		this.server.run("drain", "--host", "vm", "--dry-run", "--force")
-			.assertFailed(0, "would have no usable instance: cart");
 	}
 
 	@ParameterizedTest
@@ -137,13 +91,6 @@ class HostCommandsTests {
 		Run run = this.server.run("undrain", "--host", "vm");
 		assertThat(run.code()).isZero();
 		assertThat(run.lines()).endsWith("Not up until their own status or their health check allows it: maps vm:80");
-	}
-
-	@Test
-	void undrainMentionsInstancesThatStayOutOfService() {
-		answerAll(200, result("UP", false, "", entry("maps", "UNCHANGED", "OUT_OF_SERVICE")));
-		assertThat(this.server.run("undrain", "--host", "vm").lines()).endsWith("Set 0 of 1 instance on vm to UP.",
-				"To bring back the 1 instance with the status OUT_OF_SERVICE, add --out-of-service.");
 	}
 
 	@Test

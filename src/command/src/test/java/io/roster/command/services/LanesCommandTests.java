@@ -41,10 +41,4 @@ class LanesCommandTests {
 		assertThat(this.server.calls()).isEmpty();
 	}
 
-	@Test
-	void theExpectedShareIsACondition() {
-		this.server.answer("PUT /lanes/canary/share?ifPercent=2.5", 412, "{'detail':'It has a share of 50%.'}");
-		this.server.run("lanes", "share", "canary", "5%", "--from", "2,5%").assertFailed(1, "a share of 50%");
-	}
-
 }

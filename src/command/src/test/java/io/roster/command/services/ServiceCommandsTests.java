@@ -80,17 +80,6 @@ class ServiceCommandsTests {
 	}
 
 	@Test
-	void theOwnReasonOfAnInstanceIsShownAsTextWithItsTime() throws Exception {
-		this.server.answer("GET /services/maps",
-				"{'instances':[{'name':'maps','id':'a','address':'a','status':'OUT_OF_SERVICE'}]}");
-		this.server.answer("GET /status-reasons?service=maps", """
-				{'reasons':[{'service':'maps','instance':'a','status':'OUT_OF_SERVICE','cause':'OWN_STATUS',
-				'detail':'the health is DOWN: db\\n','since':'2020-01-15T04:00:00Z'}]}""");
-		assertThat(this.server.run("services", "maps").lines().get(1))
-			.endsWith(" the health is DOWN: db\\u000a (" + Terminal.formatTime("2020-01-15T04:00:00Z") + ")");
-	}
-
-	@Test
 	void instancesAreSortedByTheNumbersOfTheirAddressesInTheTextOnly() throws Exception {
 		this.server.answer("GET /services/bikesvc", """
 				{'instances':[{'id':'none'},{'id':'a','address':'fd00::10','port':1},
@@ -146,36 +135,11 @@ class ServiceCommandsTests {
 	}
 
 	@Test
-	void aNameInTheWrongCaseGetsASuggestion() {
-		this.server.answer("GET /services/BIKESVC", "{'instances':[]}");
-		this.server.answer("GET /events?limit=1&service=BIKESVC", "{'events':[]}");
-		this.server.run("services", "BIKESVC").assertFailed(1, "no service BIKESVC. Did you mean bikesvc?");
-	}
-
-	@Test
-	void aMissingServiceHasItsCallers() {
-		this.server.answer("GET /services/maps", "{'instances':[]}");
-		this.server.answer("GET /events?limit=1&service=maps", "{'events':[]}");
-		this.server.answer("GET /calls?service=maps", CALLS);
-		this.server.run("services", "maps").assertFailed(1, "no service maps. Called by: bikesvc (1 instance)");
-	}
-
-	@Test
 	void theDrainOfTheLastInstanceNamesItsCallers() {
 		this.server.answer("GET /calls?service=bikesvc", CALLS);
 		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'DRAINING'}");
 		assertThat(this.server.run("drain", "bikesvc", "a").lines()).containsExactly("bikesvc 10.0.0.1:80 is DRAINING.",
 				"It was the last instance that was up. Called by: shop\\u001b (2 instances)");
-	}
-
-	@Test
-	void aDrainThatCountsOnEjectedInstancesNeedsForce() {
-		this.server.answer("GET /services/maps", "{'instances':[{'id':'a','status':'UP'},{'id':'b','status':'UP'}]}");
-		this.server.answer("PATCH /services/maps/instances/a?unlessLast=true", 412,
-				"{'type':'urn:roster:problem:instances-changed'}");
-		this.server.answer("PATCH /services/maps/instances/a", "{'status':'DRAINING'}");
-		this.server.run("drain", "maps", "a").assertFailed(1, "maps would have no usable instance", "--force");
-		assertThat(this.server.run("drain", "maps", "a", "--force").lines()).containsExactly("maps a is DRAINING.");
 	}
 
 	@Test
@@ -188,12 +152,6 @@ class ServiceCommandsTests {
 		this.server.answer("PATCH /services/maps/instances/a", "{'status':'DRAINING'}");
 		assertThat(this.server.run("drain", "maps", "a").out()).contains("maps a is DRAINING.",
 				"It was the last instance that was up.");
-	}
-
-	@Test
-	void jsonIsTheAnswerOfTheServer() throws Exception {
-		assertThat(this.server.run("--json", "services").json().getArray("services").getObject(0))
-			.isEqualTo(Map.of("name", "bikesvc", "instances", 3, "up", 2));
 	}
 
 	@Test
@@ -222,14 +180,6 @@ class ServiceCommandsTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "undrain bikesvc a, UP", "drain bikesvc a --out-of-service, OUT_OF_SERVICE" })
-	void theCommandChoosesTheStatus(String line, String status) throws Exception {
-		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'" + status + "'}");
-		assertThat(this.server.run(("--json " + line).split(" ")).json()).containsEntry("status", status);
-		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("status", status));
-	}
-
-	@ParameterizedTest
 	@CsvSource({ "10.0.0.1, several", "10.0.0.9, none", "[fd00:0::1]:81, none", "fd00::1:80, none" })
 	void nothingIsDrainedUnlessExactlyOneInstanceMatches(String instance, String message) {
 		this.server.run("drain", "bikesvc", instance).assertFailed(1, message, "10.0.0.1:80, 10.0.0.1:81");
@@ -243,12 +193,6 @@ class ServiceCommandsTests {
 		this.server.answer("GET /events?limit=1&service=" + service, "{'events':" + history + "}");
 		assertThat(this.server.run("services", service).code()).isEqualTo(code);
 		assertThat(this.server.run("services", service, "--json").json().getArray("instances")).isEmpty();
-	}
-
-	@Test
-	void anInstanceThatStaysOutOfServiceExitsWith1() {
-		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'OUT_OF_SERVICE'}");
-		this.server.run("undrain", "bikesvc", "a").assertFailed(1, "is OUT_OF_SERVICE", "health check");
 	}
 
 	@Test

@@ -1,6 +1,5 @@
 package io.roster.command.status;
 
-import java.time.Instant;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -52,16 +51,6 @@ class StatusCommandTests {
 				"notices");
 		assertThat(json.getArray("findings").getObject(0)).containsEntry("level", jsonLevel)
 			.containsEntry("text", "A\u001b. B.");
-	}
-
-	@Test
-	void aNoticeExitsWith0AndShowsItsTimeInTheLocalZone() throws Exception {
-		list("{'kind':'cutoff','level':'NOTICE','text':'Since 2026-01-01T12:00:00Z.','arguments':{'since':'2026-01-01T12:00:00Z'}}");
-		String text = "Since " + Terminal.formatTime(Instant.parse("2026-01-01T12:00:00Z")) + ".";
-		assertThat(this.server.run("status").lines()).endsWith("! " + text);
-		JsonObject json = this.server.run("status", "--json").json();
-		assertThat(json.getArray("findings")).isEmpty();
-		assertThat(json.getArray("notices")).containsExactly(text);
 	}
 
 	@ParameterizedTest

@@ -53,18 +53,6 @@ class TasksCommandTests {
 	}
 
 	@Test
-	void eachRunHasItsInstanceAndItsCause() throws Exception {
-		this.server.answer(BY_NAME, "{'tasks':[%s]}".formatted(MAIL));
-		List<String> lines = cells(this.server.run("tasks", "Shop.mail"));
-		assertThat(lines).containsSubsequence("Task|Shop.mail of shop", "Id|mail-1", "Last success|" + day(1),
-				"|%s|bob|skipped: the lock was held by ann".formatted(day(4)),
-				"%s|%s|120ms|10.0.0.1:80|failed: java.io.IOException".formatted(day(2), day(2)),
-				"|%s|1m 1s|ann|succeeded".formatted(day(1)));
-		assertThat(lines).anyMatch((line) -> line.matches(".*\\|\\d+d.*\\|ann\\|running"));
-		assertThat(this.server.run("tasks", "Shop.mail", "--json").json().getArray("tasks")).hasSize(1);
-	}
-
-	@Test
 	void anUnknownTaskFailsButAnEmptyListDoesNot() {
 		this.server.answer(ALL, "{'tasks':[]}");
 		this.server.answer(BY_NAME, "{'tasks':[]}");
@@ -96,13 +84,6 @@ class TasksCommandTests {
 			.startsWith("Forgot the task Shop.mail of shop.");
 		this.server.run("tasks", "forget", "Shop.mail", "--application", "shop", "--last-run", "r2")
 			.assertFailed(1, "It has run again.");
-	}
-
-	@Test
-	void anAmbiguousNameForgetsNothing() {
-		this.server.answer(BY_NAME, "{'tasks':[%s,%s]}".formatted(MAIL, MAIL.replace("mail-1", "mail-2")));
-		this.server.run("tasks", "forget", "Shop.mail").assertFailed(1, "mail-1, mail-2");
-		assertThat(this.server.calls()).containsExactly(BY_NAME);
 	}
 
 	private static List<String> cells(Run run) {

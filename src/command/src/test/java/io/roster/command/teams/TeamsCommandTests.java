@@ -47,14 +47,6 @@ class TeamsCommandTests {
 	}
 
 	@Test
-	void newPasswordsArePrintedAsSettings() {
-		this.server.answer("POST /teams/a/passwords?reason=leak", 200,
-				"{'username':'a','password':'one','clientUsername':'a-apps','clientPassword':'two'}");
-		assertThat(this.server.run("teams", "passwords", "a", "--why", "leak").lines())
-			.contains("roster.zookeeper.additional[0].password=one", "roster.zookeeper.clients[1].password=two");
-	}
-
-	@Test
 	void oldPasswordsAreRemovedOnlyByFinish() {
 		this.server.run("teams", "passwords", "a", "--force").assertFailed(Failure.USAGE, "--force needs --finish");
 		this.server.answer("DELETE /teams/a/passwords/old?force=false", 204, "");

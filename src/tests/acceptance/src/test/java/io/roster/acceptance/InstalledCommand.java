@@ -35,8 +35,7 @@ public final class InstalledCommand {
 	 * @throws IOException if the command has not been built
 	 */
 	public InstalledCommand(Path folder, URI server) throws IOException {
-		this(CommandIT.installIn(Files.createTempDirectory(folder, "command")), Map.of("ROSTER_URL", server.toString()),
-				"");
+		this(installIn(Files.createTempDirectory(folder, "command")), Map.of("ROSTER_URL", server.toString()), "");
 	}
 
 	private InstalledCommand(Path program, Map<String, String> environment, String input) {
@@ -45,20 +44,29 @@ public final class InstalledCommand {
 		this.input = input;
 	}
 
+	/** Copies the start script and the jar into a folder, and returns the script. */
+	public static Path installIn(Path folder) throws IOException {
+		Path command = Repository.root().resolve("src/command");
+		Path program = Files.copy(command.resolve("src/main/scripts/roster"), folder.resolve("roster"));
+		assertThat(program.toFile().setExecutable(true)).isTrue();
+		Files.copy(command.resolve("target/roster-command.jar"), folder.resolve("roster-command.jar"));
+		return program;
+	}
+
 	/** Returns the folder to put on the {@code PATH} of a script. */
 	public Path folder() {
 		return Objects.requireNonNull(this.program.getParent());
 	}
 
 	/** The same command with further environment variables. */
-	InstalledCommand with(Map<String, String> variables) {
+	public InstalledCommand with(Map<String, String> variables) {
 		Map<String, String> all = new HashMap<>(this.environment);
 		all.putAll(variables);
 		return new InstalledCommand(this.program, all, this.input);
 	}
 
 	/** The same command with a text on its standard input. */
-	InstalledCommand answering(String text) {
+	public InstalledCommand answering(String text) {
 		return new InstalledCommand(this.program, this.environment, text);
 	}
 

@@ -54,7 +54,7 @@ class JobOnHostsIT {
 
 	@Test
 	void theJobRunsOnceAtATimeWhateverHappensToItsMachine() throws Exception {
-		CommandIT.installIn(this.folder);
+		InstalledCommand.installIn(this.folder);
 		try (Hosts hosts = Hosts.make(MACHINES);
 				RunningApplication server = RunningApplication.launch("src/server", hosts.host(0), FreePorts.next(),
 						this.folder, "roster.embedded.client-port=" + FreePorts.next(),

@@ -23,7 +23,7 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The example of configuration-from-git.md against two installations. Only the key's hash
  * and the encrypted value are filled in.
  */
-@Tag("faults")
+@Tag("installed-command")
 class PipelineGuideIT {
 
 	private static final PageCommands PAGE = PageCommands.read("configuration-from-git.md");

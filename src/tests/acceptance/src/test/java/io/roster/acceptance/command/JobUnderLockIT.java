@@ -1,4 +1,4 @@
-package io.roster.acceptance;
+package io.roster.acceptance.command;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +11,10 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 
+import io.roster.acceptance.Command;
+import io.roster.acceptance.Http;
+import io.roster.acceptance.InstalledCommand;
+import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.FreePorts;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -29,7 +33,7 @@ import static org.awaitility.Awaitility.await;
  * No process of a job works while another holder has the lock. {@code roster lock} exits
  * with 0 only if the job has ended with 0 by itself.
  */
-@Tag("faults")
+@Tag("installed-command")
 @TestInstance(Lifecycle.PER_CLASS)
 class JobUnderLockIT {
 
@@ -63,7 +67,7 @@ class JobUnderLockIT {
 	void install(@TempDir Path temporary) throws IOException, InterruptedException {
 		this.folder = temporary;
 		this.installation = temporary;
-		CommandIT.installIn(temporary);
+		InstalledCommand.installIn(temporary);
 		this.server = RunningApplication.launch("src/server", FreePorts.next(), temporary,
 				"roster.embedded.client-port=" + FreePorts.next(),
 				"roster.embedded.data-dir=" + temporary.resolve("data"));

@@ -1,4 +1,4 @@
-package io.roster.acceptance;
+package io.roster.acceptance.command;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,6 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 
+import io.roster.acceptance.Http;
+import io.roster.acceptance.InstalledCommand;
+import io.roster.acceptance.RunningApplication;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.DigestCredentials;
@@ -45,10 +48,10 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * {@code roster teams} against two replicas of registry-server. The teams are plain
- * clients of ZooKeeper here, and have servers in {@link TeamsIT}.
+ * clients of ZooKeeper here, and have servers in {@code TeamsIT}.
  */
 @TestInstance(Lifecycle.PER_CLASS)
-@Tag("faults")
+@Tag("installed-command")
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class TeamsCommandIT {
 
@@ -303,13 +306,6 @@ class TeamsCommandIT {
 	@Test
 	void aTeamNameThatBeginsWithZookeeperIsRejected() throws Exception {
 		assertRefused(this.roster.run("teams", "add", "zookeeper-ops"), "does not begin with 'zookeeper'");
-	}
-
-	@Test
-	void theHelpTheCompletionAndManKnowTheCommand() throws Exception {
-		assertThat(this.roster.output("teams", "add", "--help")).contains("--max-znodes", "--max-data");
-		assertThat(this.roster.output("completion")).contains("_picocli_roster_teams_remove");
-		assertThat(this.roster.output("manual")).contains(".SH TEAMS", "roster teams remove");
 	}
 
 	private JsonNode add(String name, String... options) throws IOException, InterruptedException {

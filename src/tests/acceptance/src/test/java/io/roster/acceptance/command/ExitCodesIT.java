@@ -1,4 +1,4 @@
-package io.roster.acceptance;
+package io.roster.acceptance.command;
 
 import java.io.IOException;
 import java.net.http.HttpRequest;
@@ -18,6 +18,11 @@ import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
+import io.roster.acceptance.ApiKeys;
+import io.roster.acceptance.Http;
+import io.roster.acceptance.InstalledCommand;
+import io.roster.acceptance.Repository;
+import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.TcpProxy;
 import org.apache.curator.framework.CuratorFramework;
@@ -46,7 +51,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
  * A command exits with 0 only if what was asked is true afterwards. One of the two
  * servers loses ZooKeeper, and keeps the value {@code old} of a property that changes.
  */
-@Tag("faults")
+@Tag("installed-command")
 @TestInstance(Lifecycle.PER_CLASS)
 @TestMethodOrder(OrderAnnotation.class)
 class ExitCodesIT {

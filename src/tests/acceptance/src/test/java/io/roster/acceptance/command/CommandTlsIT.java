@@ -1,4 +1,4 @@
-package io.roster.acceptance;
+package io.roster.acceptance.command;
 
 import java.io.IOException;
 import java.net.URI;
@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Map;
 
+import io.roster.acceptance.InstalledCommand;
+import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.FreePorts;
 import io.roster.ensemble.TestCertificates;
 import org.junit.jupiter.api.AfterAll;
@@ -28,7 +30,7 @@ import static org.awaitility.Awaitility.await;
  * The command {@code roster} against a {@code roster.jar} whose certificate Java does not
  * trust.
  */
-@Tag("faults")
+@Tag("installed-command")
 @TestInstance(Lifecycle.PER_CLASS)
 class CommandTlsIT {
 

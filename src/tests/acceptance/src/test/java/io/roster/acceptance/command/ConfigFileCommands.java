@@ -1,113 +1,48 @@
-package io.roster.acceptance;
+package io.roster.acceptance.command;
 
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.InstalledCommand.Answer;
-import io.roster.ensemble.FreePorts;
+import io.roster.acceptance.Repository;
+import io.roster.command.Run;
 import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryOneTime;
-import org.apache.zookeeper.CreateMode;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.TestInstance.Lifecycle;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+import static io.roster.acceptance.command.SharedServer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
-/**
- * {@code roster config} against a {@code roster.jar}. The test writes the reports of
- * instances.
- */
-@Tag("faults")
-@TestInstance(Lifecycle.PER_CLASS)
-class ConfigCommandIT {
-
-	private static final Duration BOUND = Duration.ofMinutes(1);
+/** Tests the subcommands of {@code config} that read and write files. */
+abstract class ConfigFileCommands extends AbstractCommands {
 
 	/** A word of a shell command, in which double quotes protect spaces. */
 	private static final Pattern WORD = Pattern.compile("(?:\"[^\"]*\"|\\S)+");
 
-	private Path folder;
+	private final CuratorFramework client;
 
-	private RunningApplication server;
-
-	private InstalledCommand roster;
-
-	private CuratorFramework client;
-
-	@BeforeAll
-	void start(@TempDir Path temporary) throws IOException, InterruptedException {
-		int zooKeeperPort = FreePorts.next();
-		this.folder = temporary;
-		this.server = RunningApplication
-			.launch("src/server", FreePorts.next(), temporary, "roster.embedded.client-port=" + zooKeeperPort,
-					"roster.embedded.data-dir=" + temporary.resolve("data"))
-			.awaitReady();
-		this.roster = new InstalledCommand(temporary, this.server.uri(""));
-		this.client = CuratorFrameworkFactory.newClient("127.0.0.1:" + zooKeeperPort, new RetryOneTime(100));
-		this.client.start();
-	}
-
-	@AfterAll
-	void stop() {
-		this.client.close();
-		this.server.close();
-	}
-
-	@Test
-	void theCommandReportsWhichInstancesUseOrRejectAValue() throws Exception {
-		report("a", "0", "");
-		report("b", "0", "");
-		Answer early = set("bikes", "--wait", "0s");
-		assertThat(early.output()).contains("Written.", "no answer from 2 of 2", "no answer from a, b");
-		assertThat(early.code()).isEqualTo(75);
-
-		String version = Long.toString(this.client.checkExists().forPath("/config/bikes/price").getMzxid());
-		report("a", version, "");
-		report("b", version, "{'context':'/config/bikes','property':'price','reason':'no \\u001b[2Jnumber'}");
-		Answer refused = set("bikes", "--wait", "1m");
-		assertThat(refused.output()).contains("refused by 1 of 2, in use by 1 of 2",
-				"refused by b: no \\u001b[2Jnumber");
-		assertThat(refused.code()).isEqualTo(1);
-		assertThat(this.roster.run("status").output()).contains("! bikes: price is refused by 1 instance: no \\u001b");
-		assertThat(this.roster.output("config", "get", "bikes")).contains("! price: refused by b: no \\u001b");
-
-		report("b", version, "");
-		await().atMost(BOUND)
-			.untilAsserted(() -> assertThat(set("bikes"))
-				.isEqualTo(new Answer(0, "price of bikes has this value already.\nIn use by 2 of 2.\n")));
-		assertThat(this.roster.output("config", "unset", "bikes", "price", "--wait", "0s"))
-			.contains("The deletion of price: no answer from 2 of 2");
-
-		Answer mistyped = set("bikse");
-		assertThat(mistyped.output()).contains("No instance runs.", "Did you mean bikes?");
-		assertThat(mistyped.code()).isEqualTo(75);
+	ConfigFileCommands(SharedServer server) {
+		super(server);
+		this.client = server.zooKeeper();
 	}
 
 	@ParameterizedTest
 	@CsvSource({ "UTF-8, true, yml", "UTF-16LE, true, properties", "UTF-16BE, true, yaml", "UTF-8, false, txt" })
-	void aFileIsReadAsItWasSaved(String charset, boolean hasMark, String extension) throws Exception {
+	void aFileIsReadAsItWasSaved(String charset, boolean hasMark, String extension, @TempDir Path folder)
+			throws Exception {
 		String application = charset + "-" + extension;
 		String text = "# Tarif\r\nride.sign" + (extension.startsWith("y") ? ": " : "=") + "Müller\r\n";
-		Path file = Files.writeString(this.folder.resolve("saved." + extension), (hasMark ? "\ufeff" : "") + text,
+		Path file = Files.writeString(folder.resolve("saved." + extension), (hasMark ? "\ufeff" : "") + text,
 				Charset.forName(charset));
 		assertThat(this.roster.output("config", "import", application, file.toString()))
 			.contains("+ ride.sign=Müller\nWritten.\n");
@@ -117,42 +52,12 @@ class ConfigCommandIT {
 	void aShorterListLeavesNoElementsAndADryRunWritesNothing() throws Exception {
 		this.roster.answering("stops: [a, b]\n---\nspring.config.activate.on-profile: dev\nstops: [c]")
 			.output("config", "import", "lists", "-");
-		InstalledCommand shorter = this.roster.answering("stops: [b]");
+		InProcessCommand shorter = this.roster.answering("stops: [b]");
 		String diff = "- stops[0]=a\n+ stops[0]=b\n- stops[1]=b\n";
 		assertThat(shorter.output("config", "import", "lists", "-", "--dry-run")).startsWith(diff);
 		assertThat(shorter.output("config", "import", "lists", "-", "--why", "closed")).startsWith(diff + "Written.");
 		assertThat(this.roster.output("config", "export", "lists"))
 			.isEqualTo("\"stops[0]\": \"b\"\n---\nspring.config.activate.on-profile: \"dev\"\n\"stops[0]\": \"c\"\n");
-	}
-
-	@Test
-	void aStepIsUndoneOnceWithAllItsProfiles() throws Exception {
-		this.roster.answering("price: 3\nstops: [a, b]").output("config", "import", "ferry", "-");
-		String before = this.roster.output("config", "export", "ferry");
-		this.roster.answering("price: 4\nstops: [a]\n---\nspring.config.activate.on-profile: dev\nfree: true")
-			.output("config", "import", "ferry", "-", "--why", "summer");
-		String step = this.roster.output("config", "history", "ferry").lines().toList().get(1);
-		assertThat(step).contains("summer", "price", "stops[1] (deleted)", "free in dev");
-
-		String version = step.split(" ")[0];
-		assertThat(this.roster.output("config", "undo", "ferry")).contains("Undo of step " + version,
-				"- price=4\n+ price=3\n", "+ stops[1]=b\n", "ferry,dev:\n- free=true\n", "Written.");
-		assertThat(this.roster.run("config", "undo", "ferry", version).code()).isEqualTo(1);
-		assertThat(this.roster.output("config", "export", "ferry")).isEqualTo(before);
-	}
-
-	@Test
-	void aRollbackGoesBackOverSeveralStepsAndIsRepeatable() throws Exception {
-		this.roster.answering("price: 3\nstops: [a, b]").output("config", "import", "tram", "-");
-		String before = this.roster.output("config", "export", "tram");
-		String good = this.roster.output("config", "history", "tram").lines().toList().get(1).split(" ")[0];
-		this.roster.answering("price: 4\nstops: [a]").output("config", "import", "tram", "-");
-		this.roster.output("config", "set", "tram,dev", "price", "5");
-
-		assertThat(this.roster.output("config", "rollback", "tram", good, "--why", "winter")).contains("Written.");
-		assertThat(this.roster.output("config", "export", "tram")).isEqualTo(before);
-		assertThat(this.roster.output("config", "rollback", "tram", good)).contains("tram has these values already.");
-		assertThat(this.roster.output("config", "history", "tram")).contains("Rollback to step " + good + ": winter");
 	}
 
 	@ParameterizedTest
@@ -198,13 +103,13 @@ class ConfigCommandIT {
 
 	@Test
 	void aListThatHidesTheApplicationsOwnListGetsAWarning() throws Exception {
-		publish("tram", "{'application':'trams','instance':'tram','revision':'0','contexts':['/config/trams'],"
-				+ "'publicReasons':true,'hiddenLists':[{'context':'/config/trams','list':'stops','elements':4}]}");
+		this.server
+			.report("tram", "{'application':'trams','instance':'tram','revision':'0','contexts':['/config/trams'],"
+					+ "'publicReasons':true,'hiddenLists':[{'context':'/config/trams','list':'stops','elements':4}]}");
 		String warning = "The stored list stops hides 4 elements";
-		InstalledCommand withFile = this.roster.answering("stops: [a, b]");
-		await().atMost(BOUND)
-			.untilAsserted(() -> assertThat(withFile.output("config", "import", "trams", "-", "--wait", "0s"))
-				.containsOnlyOnce(warning));
+		InProcessCommand withFile = this.roster.answering("stops: [a, b]");
+		eventually(() -> assertThat(withFile.output("config", "import", "trams", "-", "--wait", "0s"))
+			.containsOnlyOnce(warning));
 		assertThat(this.roster.output("config", "set", "trams", "stops[0]", "c", "--wait", "0s")).contains(warning);
 		assertThat(this.roster.output("config", "get", "trams")).containsOnlyOnce(warning);
 	}
@@ -343,6 +248,24 @@ class ConfigCommandIT {
 	}
 
 	@Test
+	void aKeyForOneApplicationChangesNothingIfAFileIsForAnother(@TempDir Path files) throws Exception {
+		InProcessCommand pipeline = this.server.commandOf("pipeline");
+		this.roster.output("config", "set", "search", "size", "1");
+		Files.writeString(files.resolve("checkout.yml"), "db.password: sesame");
+		Files.writeString(files.resolve("checkout-prod.yml"), "size: 2");
+		Files.writeString(files.resolve("search.yml"), "size: 2");
+
+		String[] refusal = { "may not configure search, but only checkout", "nothing was changed" };
+		pipeline.run("config", "apply", files.toString()).assertFailed(1, refusal);
+		pipeline.run("config", "set", "search", "size", "2").assertFailed(1, refusal);
+		assertThat(this.roster.output("config", "get")).contains("search").doesNotContain("checkout");
+		assertThat(stored("search/size")).isEqualTo("1");
+
+		pipeline.output("config", "apply", files.toString(), "--exclude", "search.yml");
+		assertThat(pipeline.output("config", "export", "checkout")).contains("sesame", "prod");
+	}
+
+	@Test
 	void theGuideAppliesAnExportOfNacos(@TempDir Path export) throws Exception {
 		Path group = Files.createDirectory(export.resolve("DEFAULT_GROUP"));
 		Map<String, String> dataIds = Map.of("common.yaml", "a: 1", "orders.yaml", "b: 2", "orders-api-dev.yaml",
@@ -383,31 +306,11 @@ class ConfigCommandIT {
 			.toList();
 	}
 
-	private String apply(int exitCode, Path files, String... more) throws Exception {
+	private String apply(int exitCode, Path files, String... more) {
 		Stream<String> command = Stream.of("config", "apply", files.toString(), "--prune");
-		Answer answer = this.roster.run(Stream.concat(command, Stream.of(more)).toArray(String[]::new));
-		assertThat(answer.code()).as(answer.output()).isEqualTo(exitCode);
-		return answer.output();
-	}
-
-	private Answer set(String application, String... more) throws Exception {
-		return this.roster
-			.run(Stream.concat(Stream.of("config", "set", application, "price", "3", "--require-use"), Stream.of(more))
-				.toArray(String[]::new));
-	}
-
-	private void report(String instance, String revision, String refused) throws Exception {
-		String json = "{'application':'bikes','instance':'%s','revision':'%s','contexts':['/config/bikes'],'publicReasons':true,'evidence':true,'refused':[%s]}"
-			.formatted(instance, revision, refused);
-		publish(instance, json);
-	}
-
-	private void publish(String instance, String json) throws Exception {
-		await().atMost(BOUND).until(() -> this.client.checkExists().forPath("/roster/reports/0") != null);
-		this.client.create()
-			.orSetData()
-			.withMode(CreateMode.EPHEMERAL)
-			.forPath("/roster/reports/0/" + instance, json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+		Run run = this.roster.run(Stream.concat(command, Stream.of(more)).toArray(String[]::new));
+		assertThat(run.code()).as(run.out() + run.err()).isEqualTo(exitCode);
+		return run.out() + run.err();
 	}
 
 }

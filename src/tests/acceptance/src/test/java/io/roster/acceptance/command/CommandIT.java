@@ -1,8 +1,7 @@
-package io.roster.acceptance;
+package io.roster.acceptance.command;
 
 import java.io.IOException;
 import java.io.OutputStream;
-import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,17 +9,14 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-import io.roster.acceptance.console.DemoLocks;
+import io.roster.acceptance.Command;
+import io.roster.acceptance.Http;
+import io.roster.acceptance.InstalledCommand;
+import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.FreePorts;
-import org.apache.curator.framework.CuratorFramework;
-import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryOneTime;
-import org.apache.zookeeper.CreateMode;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -34,14 +30,13 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * The command {@code roster} as the packages install it, against a {@code roster.jar}.
+ * These tests need the start script, signals or a second server.
  */
-@Tag("faults")
+@Tag("installed-command")
 @TestInstance(Lifecycle.PER_CLASS)
 class CommandIT {
 
 	private static final Duration BOUND = Duration.ofMinutes(1);
-
-	private final int zooKeeperPort = FreePorts.next();
 
 	private Path folder;
 
@@ -52,21 +47,12 @@ class CommandIT {
 	@BeforeAll
 	void install(@TempDir Path temporary) throws IOException, InterruptedException {
 		this.folder = temporary;
-		this.program = installIn(temporary);
+		this.program = InstalledCommand.installIn(temporary);
 		this.server = RunningApplication
-			.launch("src/server", FreePorts.next(), this.folder, "roster.embedded.client-port=" + this.zooKeeperPort,
+			.launch("src/server", FreePorts.next(), this.folder, "roster.embedded.client-port=" + FreePorts.next(),
 					"roster.embedded.data-dir=" + this.folder.resolve("data"))
 			.awaitReady();
 		assertThat(roster("--prepare")).isEqualTo(new Answer(0, "", ""));
-	}
-
-	/** Gives the path of the command. */
-	static Path installIn(Path folder) throws IOException {
-		Path command = Repository.root().resolve("src/command");
-		Path program = Files.copy(command.resolve("src/main/scripts/roster"), folder.resolve("roster"));
-		assertThat(program.toFile().setExecutable(true)).isTrue();
-		Files.copy(command.resolve("target/roster-command.jar"), folder.resolve("roster-command.jar"));
-		return program;
 	}
 
 	@AfterAll
@@ -85,57 +71,6 @@ class CommandIT {
 	}
 
 	@Test
-	void anInstanceIsTakenOutOfServiceAndPutBack() throws Exception {
-		for (String address : List.of("10.1.2.3", "fd00::3")) {
-			Http.Answer answer = Http.post(this.server.uri("/api/v1/services/单车/instances"),
-					"{\"address\":\"" + address + "\",\"port\":9001,\"ttl\":\"10m\"}");
-			assertThat(answer.status()).as(answer.body()).isEqualTo(201);
-		}
-		assertThat(roster("services").output()).containsPattern("单车 +2 +2");
-		assertThat(roster("services", "单车").output()).contains("10.1.2.3:9001", "[fd00::3]:9001");
-		assertThat(roster("drain", "单车", "9.9.9.9")).satisfies((refused) -> {
-			assertThat(refused.code()).isEqualTo(1);
-			assertThat(refused.errors()).contains("10.1.2.3:9001, [fd00::3]:9001");
-		});
-		assertThat(roster("drain", "单车", "[fd00::3]:9001", "--why", "新磁盘").code()).isZero();
-		await().atMost(BOUND).untilAsserted(() -> assertThat(roster("status")).satisfies((status) -> {
-			assertThat(status.output()).contains("! 单车 [fd00::3]:9001 is DRAINING", "(新磁盘)");
-			assertThat(status.code()).isEqualTo(1);
-		}));
-		assertThat(roster("undrain", "单车", "fd00::3").output()).contains("is UP");
-		await().atMost(BOUND).untilAsserted(() -> assertThat(roster("status").output()).doesNotContain("DRAINING"));
-	}
-
-	@Test
-	void aHostIsDrainedUnlessItHasTheLastInstanceOfAService() throws Exception {
-		List<URI> registered = List.of(register("trams", "10.9.0.1"), register("trams", "10.9.0.10"),
-				register("ferries", "10.9.0.1"));
-		try {
-			assertThat(roster("services", "--host", "10.9.0.1").output()).contains("trams", "ferries")
-				.doesNotContain("10.9.0.10");
-			assertThat(roster("drain", "--host", "10.9.0.1")).satisfies((refused) -> {
-				assertThat(refused.code()).isEqualTo(1);
-				assertThat(refused.errors()).contains("no usable instance: ferries.");
-			});
-			assertThat(roster("drain", "--host", "10.9.0.1", "--force", "--why", "patch day").output())
-				.contains("Set 2 of 2 instances on 10.9.0.1 to DRAINING.");
-			assertThat(roster("undrain", "--host", "10.9.0.1").output()).contains("Set 2 of 2 instances");
-			assertThat(roster("events", "trams").output()).contains("set to DRAINING", "(patch day)");
-		}
-		finally {
-			registered.forEach(Http::delete);
-		}
-	}
-
-	private URI register(String service, String address) {
-		String instances = "/api/v1/services/" + service + "/instances";
-		Http.Answer answer = Http.post(this.server.uri(instances),
-				"{\"address\":\"" + address + "\",\"port\":9001,\"ttl\":\"10m\"}");
-		assertThat(answer.status()).as(answer.body()).isEqualTo(201);
-		return this.server.uri(instances + "/" + answer.json().path("id").asString());
-	}
-
-	@Test
 	void theNameThatTheListShowsFindsTheLock() throws Exception {
 		Process holder = start("lock", "job/cart/daily", "--", "sleep", "1000");
 		try {
@@ -148,21 +83,6 @@ class CommandIT {
 		finally {
 			holder.destroy();
 		}
-	}
-
-	@Test
-	void aPropertyIsWrittenOnceItsChangeIsShown() throws Exception {
-		assertThat(roster("config", "set", "订单", "ride.price", "3 €", "--dry-run").output())
-			.isEqualTo("+ ride.price=3 €\n");
-		assertThat(roster("config", "get", "订单", "ride.price").code()).isEqualTo(1);
-		assertThat(roster("config", "set", "订单", "ride.price", "3 €").output()).contains("Written");
-		assertThat(roster("config", "set", "订单", "ride.price", "4 €", "--why", "dearer").output())
-			.startsWith("- ride.price=3 €\n+ ride.price=4 €\n");
-		assertThat(roster("config", "history", "订单", "ride.price").output()).containsSubsequence("4 €", "dearer",
-				"3 €");
-		assertThat(roster("config", "revert", "订单", "ride.price").code()).isZero();
-		assertThat(roster("config", "get", "订单", "ride.price").output()).isEqualTo("3 €\n");
-		assertThat(roster("config", "unset", "订单", "ride.price").output()).startsWith("- ride.price=3 €\n");
 	}
 
 	@Test
@@ -186,38 +106,6 @@ class CommandIT {
 		assertThat(job.end()).isEqualTo(74);
 		assertThat(job.isRunning()).isFalse();
 		assertThat(roster("lock", "taken", "--wait", "0s", "--", "true").code()).isZero();
-	}
-
-	@Test
-	void aClientOfZooKeeperIsRemovedByTheNameThatTheQueueShows() throws Exception {
-		try (CuratorFramework client = CuratorFrameworkFactory.newClient("127.0.0.1:" + this.zooKeeperPort,
-				new RetryOneTime(100))) {
-			client.start();
-			String path = client.create()
-				.creatingParentsIfNeeded()
-				.withMode(CreateMode.EPHEMERAL_SEQUENTIAL)
-				.forPath("/locks/curator/_c_" + UUID.randomUUID() + "-lock-");
-			String name = path.substring(path.lastIndexOf('/') + 1);
-			await().atMost(BOUND).untilAsserted(() -> assertThat(roster("locks", "curator").output()).contains(name));
-			assertThat(roster("revoke", "curator", name, "--why", "a test", "--force").output()).contains("RELEASED");
-			assertThat(client.checkExists().forPath(path)).isNull();
-		}
-	}
-
-	/** The server lists 500 locks. */
-	@Test
-	void locksBeyondTheListAreCounted() {
-		DemoLocks locks = new DemoLocks(this.server.uri("/"));
-		List<URI> leases = IntStream.rangeClosed(0, 500).mapToObj((i) -> locks.queue("many-" + i, "ann")).toList();
-		try {
-			await().atMost(BOUND).untilAsserted(() -> {
-				assertThat(roster("status").output()).containsPattern("Locks +5\\d\\d held");
-				assertThat(roster("locks").output()).containsPattern("\\d+ of 5\\d\\d locks");
-			});
-		}
-		finally {
-			leases.forEach(locks::release);
-		}
 	}
 
 	/** Otherwise others would wait for its TTL. */
@@ -353,16 +241,6 @@ class CommandIT {
 		assertThat(roster("lock", "a", "--ttl", "soon", "--", "ls").errors()).contains("'soon' is not a duration");
 		assertThat(roster("services", "--url", "http://127.0.0.1:" + FreePorts.next()).code()).isEqualTo(69);
 		assertThat(roster("status", "--url", "http://127.0.0.1:" + FreePorts.next()).code()).isEqualTo(2);
-	}
-
-	@Test
-	void theCompletionManualAndDoctorCommandsWork() throws Exception {
-		Files.writeString(this.folder.resolve("completion"), roster("completion").output());
-		Command.run("bash -n " + this.folder.resolve("completion"));
-		assertThat(roster("manual").output()).contains(".SH LOCK", ".SH CONFIG", "\\-\\-json");
-		// Whether all is well depends on this machine, too.
-		assertThat(roster("doctor").output()).contains("ok  The clocks agree.", "ok  The server needs no credentials.",
-				"ok  ZooKeeper has a quorum.", "ok  The lock service answers.");
 	}
 
 	/** Starts a command that runs until it is ended. */

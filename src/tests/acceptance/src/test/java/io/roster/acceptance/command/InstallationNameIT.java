@@ -1,9 +1,11 @@
-package io.roster.acceptance;
+package io.roster.acceptance.command;
 
 import java.nio.file.Path;
 import java.util.Map;
 
+import io.roster.acceptance.InstalledCommand;
 import io.roster.acceptance.InstalledCommand.Answer;
+import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** The command at a {@code roster.jar} that has a name. */
-@Tag("faults")
+@Tag("installed-command")
 @EnabledOnOs(OS.LINUX)
 class InstallationNameIT {
 
