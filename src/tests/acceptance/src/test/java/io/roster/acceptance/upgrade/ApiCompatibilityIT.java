@@ -20,7 +20,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
  * An application that uses the {@link JavaApi} of the last release compiles and runs with
@@ -34,19 +33,13 @@ class ApiCompatibilityIT {
 
 	private static final String CORRECTION = "api ";
 
-	private static Build released;
-
 	private static Set<String> releasedTypes;
 
 	private static List<String> intendedBreaks;
 
 	@BeforeAll
-	static void readTheLastRelease() throws IOException, InterruptedException {
-		assumeTrue(Build.knowsTheRelease(), "This checkout has no history");
-		released = Build.of(Release.last());
-		// Today's list counts for a release that has none.
-		boolean hasList = Files.exists(released.root().resolve(JavaApi.PAGE));
-		releasedTypes = JavaApi.types(hasList ? released.root() : Repository.root());
+	static void readTheLastRelease() throws IOException {
+		releasedTypes = ReleasedApi.types();
 		intendedBreaks = Files.readAllLines(Repository.root().resolve("src/release/corrections.txt"))
 			.stream()
 			.filter((line) -> line.startsWith(CORRECTION))
@@ -69,17 +62,18 @@ class ApiCompatibilityIT {
 		releasedTypes.forEach((type) -> options.addIncludeFromArgument(Optional.of(type), true));
 		intendedBreaks.forEach((filter) -> options.addExcludeFromArgument(Optional.of(filter), true));
 		JarArchiveComparator comparator = new JarArchiveComparator(JarArchiveComparatorOptions.of(options));
+		JApiCmpArchive released = new JApiCmpArchive(ReleasedApi.classes().toFile(), Release.last().name());
 		// All libraries together, because a class may move from one to another.
-		List<JApiClass> compared = comparator.compare(archives(released), archives(Build.present()));
+		List<JApiClass> compared = comparator.compare(List.of(released), presentArchives());
 		// Removes the members that are neither public nor protected.
 		new OutputFilter(options).filter(compared);
 		assertThat(compared).map(JApiClass::getFullyQualifiedName).contains("io.roster.locks.spring.WithLock$IfBusy");
 		new IncompatibleErrorOutput(options, compared, comparator).generate();
 	}
 
-	private static List<JApiCmpArchive> archives(Build build) {
+	private static List<JApiCmpArchive> presentArchives() {
 		return JavaApi.MODULES.stream()
-			.map((module) -> new JApiCmpArchive(build.jar(module).toFile(), build.name()))
+			.map((module) -> new JApiCmpArchive(Repository.jar(module).toFile(), "present"))
 			.toList();
 	}
 

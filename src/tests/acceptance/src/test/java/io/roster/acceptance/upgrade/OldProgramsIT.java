@@ -21,7 +21,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  * build's libraries.
  */
 @Tag("upgrade")
-@Tag("compatibility")
 class OldProgramsIT {
 
 	/** Where src/samples installs this build's libraries. */

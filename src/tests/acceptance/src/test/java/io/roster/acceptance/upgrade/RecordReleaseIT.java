@@ -150,6 +150,12 @@ class RecordReleaseIT {
 	}
 
 	@Test
+	void writesTheJavaApi() throws Exception {
+		Files.createDirectories(Release.last().folder());
+		ReleasedApi.record(Build.of(Release.last()), this.temporary);
+	}
+
+	@Test
 	void writesTheOpenApiContracts() throws Exception {
 		Build released = Build.of(Release.last());
 		int clientPort = FreePorts.next();
