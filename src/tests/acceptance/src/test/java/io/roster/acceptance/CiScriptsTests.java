@@ -141,7 +141,7 @@ class CiScriptsTests {
 
 	private Set<String> selectedBy(String script) throws IOException {
 		Set<String> names = find(SELECTED_TAGS, read(script));
-		names.addAll(find(" -P([\\w,-]+)", read(script)));
+		names.addAll(find("[ (]-P([\\w,-]+)", read(script)));
 		// Properties activate these.
 		if (read(script).contains("-Dsuite=")) {
 			names.addAll(List.of("suite", "lock-faults-suite", "upgrade-suite"));

@@ -49,7 +49,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 @TestInstance(Lifecycle.PER_CLASS)
 @Tag("faults")
-@Tag("core")
 class ClosedEnsembleIT {
 
 	private static final Duration BOUND = Duration.ofSeconds(30);

@@ -32,7 +32,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * elected over, and no process stays behind, whichever way it ends.
  */
 @Tag("faults")
-@Tag("core")
 class DemoIT {
 
 	private static final int PROCESSES = 8;
@@ -45,6 +44,7 @@ class DemoIT {
 	Path folder;
 
 	@Test
+	@Tag("core")
 	void theDemoWorksAndLeavesNoProcessAfterItStops() throws Exception {
 		try (RunningDemo demo = RunningDemo.startWithTask(this.folder)) {
 			List<ProcessHandle> processes = demo.processes();

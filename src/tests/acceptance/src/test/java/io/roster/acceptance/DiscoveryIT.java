@@ -26,7 +26,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * consumer's clients do not notice.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 class DiscoveryIT {
 

@@ -26,7 +26,6 @@ import static org.assertj.core.api.Assertions.assertThat;
  * The lock service as a process that is killed: a lease is not the process that gave it.
  */
 @Tag("faults")
-@Tag("core")
 @TestInstance(Lifecycle.PER_CLASS)
 class LockServiceIT {
 

@@ -100,6 +100,7 @@ class StartScriptTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void anyErrorOfTheLogsVolumeEndsTheServer() throws Exception {
 		ScriptedMember member = startEnsemble(1);
 		Process container = member.container();
@@ -139,6 +140,7 @@ class StartScriptTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aMemberThatHasLostItsLogWaitsForTheMemberThatHasAnAcknowledgedWrite() throws Exception {
 		ScriptedMember current = startEnsemble(3);
 		ScriptedMember damaged = this.members.get(1);
@@ -161,6 +163,7 @@ class StartScriptTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aMemberThatHasLostItsSnapshotsFoundsNoNewEnsembleAlsoAfterARestart() throws Exception {
 		assumeTrue(hasNetcat(), "nc is not installed");
 		this.members = ScriptedMember.ensemble(3, this.folder);
@@ -285,6 +288,7 @@ class StartScriptTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aCrashEndsTheContainerWithItsExitCode() throws Exception {
 		ScriptedMember member = startEnsemble(1);
 		member.server().destroyForcibly();

@@ -2,13 +2,12 @@ package io.roster.acceptance.upgrade;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.stream.Stream;
+import java.util.List;
 
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This build opens the data directories of the embedded members of each release. */
@@ -19,16 +18,26 @@ class MemberDirectoriesIT {
 	@TempDir(cleanup = CleanupMode.ON_SUCCESS)
 	private Path temporary;
 
-	static Stream<Arguments> installations() {
-		return Release.withTestedData()
-			.stream()
-			.flatMap((release) -> Stream.of(MemberDirectories.values()).map((kind) -> Arguments.of(release, kind)));
+	static List<Release> releases() {
+		return Release.withTestedData();
 	}
 
 	@ParameterizedTest
-	@MethodSource("installations")
-	void allWritesAreThereAndTokensRise(Release release, MemberDirectories kind) throws IOException {
-		Path root = this.temporary.resolve("members");
+	@MethodSource("releases")
+	void threeMembersKeepAllWritesAndTokensRise(Release release) throws IOException {
+		open(release, MemberDirectories.THREE_MEMBERS);
+	}
+
+	@ParameterizedTest
+	@MethodSource("releases")
+	@Tag("variant")
+	void aSingleMachineKeepsAllWritesAndTokensRise(Release release) throws IOException {
+		open(release, MemberDirectories.ALONE);
+		open(release, MemberDirectories.ONE_MEMBER);
+	}
+
+	private void open(Release release, MemberDirectories kind) throws IOException {
+		Path root = this.temporary.resolve(kind.name());
 		Archive.unpack(release.folder().resolve(MemberDirectories.ARCHIVE), root);
 		kind.open(Build.present().jar("src/server"), root, this.temporary);
 	}
