@@ -56,7 +56,7 @@
          A test provokes a failed thread start. The JVM's log of it would corrupt Surefire's channel, and only repeats the exception.
          Spring's tests load Mockito, which attaches an agent. The last three options let it do so without a second process or a JVM warning.
          On two processors, the common pool would have one thread, and tests that block it would wait for each other. -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m ${test.collector} -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -Xshare:off</test.jvm>
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m ${test.collector} -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</test.jvm>
     <!-- The serial collector costs least, but it stops a large heap for so long that ZooKeeper sessions expire.
          Modules whose tests keep many applications in one process set this to G1. -->
     <test.collector>-XX:+UseSerialGC</test.collector>
@@ -66,12 +66,14 @@
     <jar.skipIfEmpty>false</jar.skipIfEmpty>
     <!-- Modules whose test classes can run side by side in one process set this to "concurrent". -->
     <test.classes>same_thread</test.classes>
+    <!-- The number of concurrent tests. They mostly wait, so there are more threads than processors. -->
+    <test.threads>8</test.threads>
     <!-- Concurrent modules whose tests start applications set this to "none". Otherwise each start resets the logging of other tests. -->
     <test.logging/>
     <!-- The JUnit tags that are left out: see the profile "slow". -->
-    <test.excluded>jazzer,slow</test.excluded>
-    <!-- The number of forks for modules whose test classes cannot run concurrently in one JVM. -->
-    <test.forks>2</test.forks>
+    <test.excluded>jazzer,slow,variant</test.excluded>
+    <!-- The number of forks for modules whose test classes cannot run concurrently in one JVM. Each fork repeats the warm-up of Spring. -->
+    <test.forks>1</test.forks>
     <!-- The phase in which a module packages test classes for other modules. -->
     <test.jar.phase>package</test.jar.phase>
     <!-- The phase in which the format is checked: see the profile "checks". -->
@@ -242,13 +244,12 @@
                 <argLine>${test.jvm}</argLine>
                 <excludedGroups>${test.excluded}</excludedGroups>
                 <properties>
-                  <!-- The tests mostly wait, so there are more threads than processors. -->
                   <configurationParameters>
                     junit.jupiter.execution.parallel.enabled=true
                     junit.jupiter.execution.parallel.mode.classes.default=${test.classes}
                     junit.jupiter.execution.parallel.config.strategy=fixed
-                    junit.jupiter.execution.parallel.config.fixed.parallelism=6
-                    junit.jupiter.execution.parallel.config.fixed.max-pool-size=6
+                    junit.jupiter.execution.parallel.config.fixed.parallelism=${test.threads}
+                    junit.jupiter.execution.parallel.config.fixed.max-pool-size=${test.threads}
                   </configurationParameters>
                 </properties>
               </configuration>
@@ -439,7 +440,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Pslow: also the tests with the tag "slow", and the seeds of the fuzz tests. -Dtest=… finds them, too. -->
+      <!-- ./mvnw -Pslow: also the tests with the tags "slow" and "variant", and the seeds of the fuzz tests. -Dtest=… finds them, too. -->
       <id>slow</id>
       <activation>
         <property>
@@ -458,7 +459,7 @@
       <properties>
         <test.excluded>jazzer</test.excluded>
         <!-- These tests mostly wait, so more forks save time. -->
-        <test.forks>4</test.forks>
+        <test.forks>3</test.forks>
         <fuzz.phase>test</fuzz.phase>
       </properties>
     </profile>

@@ -18,6 +18,7 @@
     <docs.javadoc.skip>false</docs.javadoc.skip>
     <fuzz.skip>false</fuzz.skip>
     <test.classes>concurrent</test.classes>
+    <test.threads>12</test.threads>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
   <properties>
     <fuzz.skip>false</fuzz.skip>
     <test.classes>concurrent</test.classes>
+    <test.threads>12</test.threads>
   </properties>
 
   <dependencies>
