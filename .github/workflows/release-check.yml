@@ -11,7 +11,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        part: [images, versions, shapes, long, installed-command, faults, lock-faults, migration, upgrade, console, programs, simulation]
+        part: [images, versions, shapes, long, variants, installed-command, faults, lock-faults, migration, upgrade, console, programs, simulation]
     uses: ./.github/workflows/script.yml
     with:
       command: .ci/release ${{ matrix.part }}
