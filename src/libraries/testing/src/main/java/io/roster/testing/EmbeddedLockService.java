@@ -21,7 +21,8 @@ import io.roster.locks.replica.ZooKeeperLocks;
  */
 final class EmbeddedLockService implements AutoCloseable {
 
-	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(10);
+	/** Outlasts the stalls of a busy build machine. */
+	private static final Duration SESSION_TIMEOUT = Duration.ofSeconds(60);
 
 	private static final int START_TIMEOUT_SECONDS = 60;
 
