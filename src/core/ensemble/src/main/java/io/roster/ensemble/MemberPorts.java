@@ -3,7 +3,7 @@ package io.roster.ensemble;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.Socket;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
@@ -68,7 +68,9 @@ final class MemberPorts {
 		if (socketAddress.isUnresolved()) {
 			throw unusableAddressException(portDescription, address, "its name is not known", null);
 		}
-		try (ServerSocket socket = new ServerSocket()) {
+		// A process that another thread starts briefly inherits this socket. If the
+		// socket listened, that copy would keep the member from binding the port.
+		try (Socket socket = new Socket()) {
 			socket.setReuseAddress(true);
 			socket.bind(onAllAddresses ? new InetSocketAddress(address.port()) : socketAddress);
 		}
