@@ -101,6 +101,10 @@ class RecordReleaseIT {
 			((ObjectNode) answer).remove("instances");
 			answer.path("properties").forEach((property) -> ((ObjectNode) property).remove("usage"));
 		}
+		if (call.equals("/api/v1/calls")) {
+			// So does the count of the instances without a report.
+			((ObjectNode) answer).remove("unknown");
+		}
 		if (answer.path("applications") instanceof ObjectNode ofEureka) {
 			// So does this count of the instances.
 			ofEureka.remove("apps__hashcode");
