@@ -52,14 +52,12 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-11-22T00:00:00Z</project.build.outputTimestamp>
     <!-- Test JVMs are short-lived, so the optimizing compiler would cost more time than it saves.
-         Large pages save kernel time, and a large metaspace saves garbage collections. The servers' tests need the larger code cache.
+         The serial collector costs least, but its full collections stop a JVM for seconds. The heap and the metaspace start so large that none is needed.
+         Large pages save kernel time. The servers' tests need the larger code cache.
          A test provokes a failed thread start. The JVM's log of it would corrupt Surefire's channel, and only repeats the exception.
          Spring's tests load Mockito, which attaches an agent. The last three options let it do so without a second process or a JVM warning.
          On two processors, the common pool would have one thread, and tests that block it would wait for each other. -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m ${test.collector} -XX:MetaspaceSize=256m -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</test.jvm>
-    <!-- The serial collector costs least, but it stops a large heap for so long that ZooKeeper sessions expire.
-         Modules whose tests keep many applications in one process set this to G1. -->
-    <test.collector>-XX:+UseSerialGC</test.collector>
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:InitialRAMPercentage=25 -Xmn192m -XX:MetaspaceSize=512m -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</test.jvm>
     <!-- Surefire and Failsafe write the output of tests to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Modules that contain only tests set this to true. -->

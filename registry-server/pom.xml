@@ -18,7 +18,6 @@
     <release.skip>true</release.skip>
     <fuzz.skip>false</fuzz.skip>
     <test.classes>concurrent</test.classes>
-    <test.collector>-XX:+UseG1GC</test.collector>
     <test.logging>none</test.logging>
     <!-- ./mvnw -Pimages package builds an image of this module. -->
     <jib.skip>false</jib.skip>

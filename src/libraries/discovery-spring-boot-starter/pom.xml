@@ -18,7 +18,6 @@
     <docs.javadoc.skip>false</docs.javadoc.skip>
     <!-- Other modules wait for this one, and some of its tests wait for seconds. Each fork takes 8 seconds to warm up. -->
     <forkCount>${test.forks}</forkCount>
-    <test.collector>-XX:+UseG1GC</test.collector>
   </properties>
 
   <dependencies>
