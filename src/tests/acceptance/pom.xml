@@ -28,6 +28,8 @@
     <lock-faults.hosts>false</lock-faults.hosts>
     <!-- The number of integration test classes that run in parallel, at most four. -->
     <acceptance.forks>1</acceptance.forks>
+    <!-- With this order, the longest classes of most suites do not start last. -->
+    <acceptance.order>reversealphabetical</acceptance.order>
     <!-- The duration of -Dsuite=siege. For an hour: -Dsiege.seconds=3600. -->
     <siege.seconds>300</siege.seconds>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
@@ -469,8 +471,7 @@
           <!-- A mistyped tag must not look like a success. -->
           <failIfNoTests>true</failIfNoTests>
           <forkCount>${acceptance.forks}</forkCount>
-          <!-- With this order, the longest tests do not start last. -->
-          <runOrder>reversealphabetical</runOrder>
+          <runOrder>${acceptance.order}</runOrder>
           <!-- In systemPropertyVariables, a value that consists only of the fork number would be empty. -->
           <argLine>${test.jvm} -Dacceptance.fork=${surefire.forkNumber}</argLine>
           <systemPropertyVariables>

@@ -18,7 +18,6 @@ import static org.awaitility.Awaitility.await;
  * Registry server, lock service and ZooKeeper in one process with one port.
  */
 @Tag("faults")
-@Tag("core")
 class RosterServerIT {
 
 	@TempDir

@@ -102,7 +102,6 @@ class InstanceFaultsIT {
 	}
 
 	@Test
-	@Tag("core")
 	void aKilledInstanceFailsOnlyNonIdempotentRequestsInFlight() throws Exception {
 		haveProviders(3);
 		Provider killed = this.providers.remove(0);

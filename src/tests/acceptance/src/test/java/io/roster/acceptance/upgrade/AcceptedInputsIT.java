@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 
 import io.roster.acceptance.RunningApplication;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -23,29 +24,32 @@ class AcceptedInputsIT {
 	private Path temporary;
 
 	/** The calls were recorded with the first settings. */
-	static Stream<Inputs> inputs() throws IOException {
-		Path folder = Release.last().folder();
-		List<String> calls = Files.readAllLines(folder.resolve("calls.txt"));
-		List<String> settings = Files.readAllLines(folder.resolve("settings.txt"));
-		List<String> intendedBreaks = Files.readAllLines(folder.resolveSibling("corrections.txt"));
-		return settings.stream()
-			.filter((each) -> !intendedBreaks.contains(each))
-			.map((each) -> new Inputs(each, each.equals(settings.get(0)) ? calls : List.of()));
-	}
-
-	@ParameterizedTest
-	@MethodSource("inputs")
-	void settingsAndCallsAreAccepted(Inputs inputs) {
-		try (RunningApplication server = AcceptedInputs.start(Build.present(), inputs.settings(), this.temporary)) {
-			assertThat(inputs.calls()
-				.stream()
+	@Test
+	void callsAreAccepted() throws IOException {
+		List<String> calls = Files.readAllLines(Release.last().folder().resolve("calls.txt"));
+		try (RunningApplication server = AcceptedInputs.start(Build.present(), settings().getFirst(), this.temporary)) {
+			assertThat(calls.stream()
 				.map((call) -> call.substring(call.indexOf(' ') + 1))
-				.map((call) -> AcceptedInputs.send(server, call) + " " + call))
-				.containsExactlyElementsOf(inputs.calls());
+				.map((call) -> AcceptedInputs.send(server, call) + " " + call)).containsExactlyElementsOf(calls);
 		}
 	}
 
-	record Inputs(String settings, List<String> calls) {
+	@ParameterizedTest
+	@MethodSource("otherSettings")
+	@Tag("variant")
+	void otherSettingsAreAccepted(String settings) {
+		try (RunningApplication server = AcceptedInputs.start(Build.present(), settings, this.temporary)) {
+			assertThat(server.isAlive()).isTrue();
+		}
+	}
+
+	static Stream<String> otherSettings() throws IOException {
+		List<String> intendedBreaks = Files.readAllLines(Release.last().folder().resolveSibling("corrections.txt"));
+		return settings().stream().skip(1).filter((each) -> !intendedBreaks.contains(each));
+	}
+
+	private static List<String> settings() throws IOException {
+		return Files.readAllLines(Release.last().folder().resolve("settings.txt"));
 	}
 
 }
