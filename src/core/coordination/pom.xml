@@ -18,8 +18,7 @@
     <docs.javadoc.skip>false</docs.javadoc.skip>
     <!-- Many tests inspect the log and the threads of their JVM. More forks help, because the tests mostly wait and other modules depend on
          this one. -->
-    <!-- These tests mostly wait, and most other modules wait for them. -->
-    <forkCount>4</forkCount>
+    <forkCount>3</forkCount>
   </properties>
 
   <dependencies>
