@@ -56,8 +56,9 @@
          Large pages save kernel time. The servers' tests need the larger code cache.
          A test provokes a failed thread start. The JVM's log of it would corrupt Surefire's channel, and only repeats the exception.
          Spring's tests load Mockito, which attaches an agent. The last three options let it do so without a second process or a JVM warning.
-         On two processors, the common pool would have one thread, and tests that block it would wait for each other. -->
-    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:InitialRAMPercentage=25 -Xmn192m -XX:MetaspaceSize=512m -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</test.jvm>
+         On two processors, the common pool would have one thread, and tests that block it would wait for each other.
+         Virtual threads are not preempted, so with two carriers, two slow requests would stall all servers in a JVM. -->
+    <test.jvm>-Djava.util.concurrent.ForkJoinPool.common.parallelism=3 -Djdk.virtualThreadScheduler.parallelism=16 -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m -XX:+UseSerialGC -XX:InitialRAMPercentage=25 -Xmn192m -XX:MetaspaceSize=512m -XX:+UseCompactObjectHeaders -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Xlog:os+thread=off -Djdk.attach.allowAttachSelf=true -XX:+EnableDynamicAgentLoading -XX:-PrintWarnings</test.jvm>
     <!-- Surefire and Failsafe write the output of tests to target/*-reports/CLASS-output.txt. -->
     <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
     <!-- Modules that contain only tests set this to true. -->
@@ -65,7 +66,7 @@
     <!-- Modules whose test classes can run side by side in one process set this to "concurrent". -->
     <test.classes>same_thread</test.classes>
     <!-- The number of concurrent tests. They mostly wait, so there are more threads than processors. -->
-    <test.threads>8</test.threads>
+    <test.threads>6</test.threads>
     <!-- Concurrent modules whose tests start applications set this to "none". Otherwise each start resets the logging of other tests. -->
     <test.logging/>
     <!-- The JUnit tags that are left out: see the profile "slow". -->

@@ -444,7 +444,7 @@ class AccessTests {
 	private HttpResponse<String> send(String method, String path, TestKey key, String body) throws Exception {
 		return HttpClient.newHttpClient()
 			.send(HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + this.port + path))
-				.timeout(Duration.ofSeconds(30))
+				.timeout(Duration.ofMinutes(3))
 				.version(HttpClient.Version.HTTP_1_1)
 				.header("Authorization", "Bearer " + key.value())
 				.header("Content-Type", "application/json")

@@ -70,7 +70,7 @@ public final class ApiClient {
 
 	private HttpRequest.Builder request(String path, String... headers) {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.base + path))
-			.timeout(Duration.ofSeconds(30));
+			.timeout(Duration.ofMinutes(3));
 		if (headers.length > 0) {
 			request.headers(headers);
 		}

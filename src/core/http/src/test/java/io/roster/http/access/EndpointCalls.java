@@ -241,7 +241,7 @@ public final class EndpointCalls {
 			.replaceAll("/\\*\\*$", "/x")
 			.replaceAll("\\{[^}]*}", "x");
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.url + path))
-			.timeout(Duration.ofSeconds(30))
+			.timeout(Duration.ofMinutes(3))
 			.method(method, method.matches("PUT|POST") ? BodyPublishers.ofString("{}") : BodyPublishers.noBody())
 			.header("Content-Type", "application/json");
 		if (token != null) {

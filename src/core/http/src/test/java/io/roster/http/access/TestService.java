@@ -61,7 +61,7 @@ final class TestService implements AutoCloseable {
 	/** What a browser sends for a page. */
 	HttpResponse<String> fromSite(String site) throws IOException, InterruptedException {
 		return this.http.send(HttpRequest.newBuilder(URI.create(this.url + "/closed"))
-			.timeout(Duration.ofSeconds(30))
+			.timeout(Duration.ofMinutes(3))
 			.header("Sec-Fetch-Site", site)
 			.POST(BodyPublishers.noBody())
 			.build(), BodyHandlers.ofString());
@@ -70,7 +70,7 @@ final class TestService implements AutoCloseable {
 	/** Asks who calls, with Basic credentials, as a browser does for a page of a site. */
 	HttpResponse<String> basic(String credentials, String site) throws IOException, InterruptedException {
 		return this.http.send(HttpRequest.newBuilder(URI.create(this.url + "/who"))
-			.timeout(Duration.ofSeconds(30))
+			.timeout(Duration.ofMinutes(3))
 			.header("Authorization",
 					"Basic " + Base64.getEncoder().encodeToString(credentials.getBytes(StandardCharsets.UTF_8)))
 			.header("Sec-Fetch-Site", site)
@@ -80,7 +80,7 @@ final class TestService implements AutoCloseable {
 	HttpResponse<String> send(String method, String path, @Nullable String token, BodyPublisher body)
 			throws IOException, InterruptedException {
 		HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(this.url + path))
-			.timeout(Duration.ofSeconds(30))
+			.timeout(Duration.ofMinutes(3))
 			.header("Content-Type", "application/octet-stream")
 			.method(method, body);
 		if (token != null) {

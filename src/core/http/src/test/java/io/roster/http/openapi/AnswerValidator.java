@@ -44,7 +44,7 @@ public final class AnswerValidator {
 		}
 		try {
 			HttpRequest request = HttpRequest.newBuilder(URI.create(server + "/v3/api-docs"))
-				.timeout(Duration.ofMinutes(1))
+				.timeout(Duration.ofMinutes(3))
 				.build();
 			HttpResponse<String> response = http.send(request, HttpResponse.BodyHandlers.ofString());
 			if (response.statusCode() == 200) {
