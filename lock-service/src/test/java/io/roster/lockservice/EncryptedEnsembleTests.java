@@ -31,7 +31,6 @@ import static org.awaitility.Awaitility.await;
  */
 @Isolated("the settings of members with TLS are those of the whole JVM")
 @Tag("slow")
-@Tag("variant")
 class EncryptedEnsembleTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

@@ -25,7 +25,6 @@ import static org.awaitility.Awaitility.await;
  * certificate.
  */
 @Tag("slow")
-@Tag("variant")
 class ImportsTlsTests {
 
 	private static final Duration BOUND = Duration.ofSeconds(60);

@@ -49,7 +49,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /** Compares what a gateway reports about its stored routes with what it then does. */
 @Tag("slow")
-@Tag("variant")
 class ConfigGatewayTests {
 
 	private static final String ROUTES = "spring.cloud.gateway.server.webflux.routes";
@@ -144,6 +143,7 @@ class ConfigGatewayTests {
 
 	@ParameterizedTest
 	@ValueSource(strings = { "webflux", "webmvc" })
+	@Tag("variant")
 	void noInvalidArgumentStopsLaterRoutes(String kind) throws Exception {
 		String routes = "spring.cloud.gateway.server." + kind + ".routes";
 		ConfigOperator operator = new ConfigOperator(ensemble, client, "table-" + kind);
@@ -226,6 +226,7 @@ class ConfigGatewayTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aLimiterWithoutArgumentsKeepsItsLimitUntilARestart() throws Exception {
 		String filter = ROUTES + "[0].filters[0].name";
 		String rate = ROUTES + "[0].filters[0].args.limit.rate";
@@ -253,6 +254,7 @@ class ConfigGatewayTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aFailedRefreshEndsInUseUntilTheRoutesAreBuilt() throws Exception {
 		String filter = ROUTES + "[0].filters[0]";
 		String path = ROUTES + "[0].predicates[0]";
@@ -273,6 +275,7 @@ class ConfigGatewayTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void aDeletedRouteKeepsItsWeightUnlessThatIsZero() throws Exception {
 		String weight = ROUTES + "[2].predicates[1]";
 		String[] green = route(ROUTES + "[2]", "green", "Path=/vans", "Weight=vans, 5");
@@ -304,6 +307,7 @@ class ConfigGatewayTests {
 	}
 
 	@Test
+	@Tag("variant")
 	void theWebMvcGatewayReadsWeightsOnlyAtTheStart() throws Exception {
 		String route = "spring.cloud.gateway.server.webmvc.routes[0]";
 		String weight = route + ".predicates[1]";

@@ -173,7 +173,6 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
-	@Tag("variant")
 	void aForeignOrDamagedFileIsNamedAndNotUsed(CapturedOutput output) throws Exception {
 		start(REQUIRED, this.withFile).close();
 		stopZooKeeper();
@@ -205,7 +204,6 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
-	@Tag("variant")
 	void aFileCountsOnlyForItsOwnEnsemble() throws Exception {
 		start(REQUIRED, this.withFile).close();
 		stopZooKeeper();

@@ -60,7 +60,6 @@ import static org.awaitility.Awaitility.await;
  */
 @NullMarked
 @Tag("slow")
-@Tag("variant")
 @SuppressWarnings("NullAway.Init") // the application starts once for all tests
 class RedirectParityTests {
 
