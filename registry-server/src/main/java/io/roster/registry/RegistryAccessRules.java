@@ -21,6 +21,8 @@ class RegistryAccessRules {
 
 	private static final String CONFIG = "/api/v1/config/{application}";
 
+	private static final String TASK = "/api/v1/lock-service/tasks/{id}";
+
 	private static final List<String> EUREKA_APP_PATHS = List.of("/eureka/apps/{app}", "/eureka/v2/apps/{app}");
 
 	private static final List<String> CONSUL_REGISTRATION_PATHS = List.of("/service/register",
@@ -60,6 +62,11 @@ class RegistryAccessRules {
 			.require(Role.CLIENT, HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
 			.require(Role.CLIENT, HttpMethod.DELETE, INSTANCES + "/{id}")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/lock-service/audit")
+			// The lock service checks that the grant includes the task's application.
+			.requireOperatorOrGrant(HttpMethod.POST, TASK + "/runs")
+			.requireOperatorOrGrant(HttpMethod.PUT, TASK + "/pause")
+			.requireOperatorOrGrant(HttpMethod.DELETE, TASK + "/pause")
+			.requireOperatorOrGrant(HttpMethod.POST, TASK + "/stop")
 			// A backup contains the configuration and the leases.
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/ensemble/backup")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/znodes/subtree")

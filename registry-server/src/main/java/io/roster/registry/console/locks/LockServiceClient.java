@@ -32,7 +32,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * An HTTP client that calls the lock service with the credentials of a console user.
- * Calls block for at most the configured timeout.
+ * Calls block for at most the configured timeout, unless they say otherwise.
  */
 @Component
 @EnableConfigurationProperties(ConsoleProperties.class)
@@ -87,9 +87,17 @@ class LockServiceClient {
 		return call(method, path, body, authorization, this.properties.lockServiceTimeout());
 	}
 
+	/**
+	 * Sends a {@code POST} request that the lock service may hold for the given time
+	 * before it answers. The request is never repeated.
+	 */
+	HttpResponse<byte[]> postAndWait(String path, @Nullable String authorization, Duration wait) {
+		return call("POST", path, null, authorization, this.properties.lockServiceTimeout().plus(wait));
+	}
+
 	private HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body,
 			@Nullable String authorization, Duration timeout) {
-		HttpRequest.Builder request = prepareRequest(path, authorization);
+		HttpRequest.Builder request = prepareRequest(path, authorization).timeout(timeout);
 		if (body != null) {
 			request.header(HttpHeaders.CONTENT_TYPE, "application/json");
 			request.method(method, HttpRequest.BodyPublishers.ofByteArray(body));

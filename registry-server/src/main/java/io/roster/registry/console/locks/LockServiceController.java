@@ -2,6 +2,7 @@ package io.roster.registry.console.locks;
 
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -21,6 +22,7 @@ import org.springframework.web.bind.annotation.ExceptionHandler;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.PostMapping;
+import org.springframework.web.bind.annotation.PutMapping;
 import org.springframework.web.bind.annotation.RequestBody;
 import org.springframework.web.bind.annotation.RequestMapping;
 import org.springframework.web.bind.annotation.RequestParam;
@@ -40,6 +42,9 @@ class LockServiceController {
 
 	private static final Set<MediaType> FORWARDED_TYPES = Set.of(MediaType.APPLICATION_JSON,
 			MediaType.APPLICATION_PROBLEM_JSON);
+
+	/** How long the lock service waits for an instance to accept a requested run. */
+	private static final Duration ACCEPTANCE_WAIT = Duration.ofSeconds(30);
 
 	private final LockServiceClient lockServiceClient;
 
@@ -124,22 +129,58 @@ class LockServiceController {
 
 	@GetMapping("/tasks")
 	ResponseEntity<byte[]> tasks(@RequestParam(defaultValue = "false") boolean runs,
+			@RequestParam(required = false) @Nullable String reported,
 			@RequestParam(required = false) @Nullable String application,
 			@RequestParam(required = false) @Nullable String name, HttpServletRequest request) {
-		String query = parameter("application", application) + parameter("name", name);
+		String query = parameter("reported", reported) + parameter("application", application)
+				+ parameter("name", name);
 		return forward("GET", "/tasks?runs=" + runs + query, null, request);
 	}
 
 	@GetMapping("/tasks/{id}")
 	ResponseEntity<byte[]> task(@PathVariable String id, HttpServletRequest request) {
-		return forward("GET", "/tasks/" + encodeSegment("id", id), null, request);
+		return forward("GET", taskPath(id), null, request);
 	}
 
 	@DeleteMapping("/tasks/{id}")
 	ResponseEntity<byte[]> forgetTask(@PathVariable String id, @RequestParam(required = false) @Nullable String lastRun,
 			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
 		String query = parameter("lastRun", lastRun) + parameter("reason", reason);
-		return forward("DELETE", "/tasks/" + encodeSegment("id", id) + query.replaceFirst("&", "?"), null, request);
+		return forward("DELETE", taskPath(id) + query.replaceFirst("&", "?"), null, request);
+	}
+
+	/**
+	 * Forwards a request to run a task now, and waits until an instance has accepted it.
+	 */
+	@PostMapping("/tasks/{id}/runs")
+	ResponseEntity<byte[]> runTask(@PathVariable String id, @RequestParam(required = false) @Nullable String reason,
+			HttpServletRequest request) {
+		String path = taskPath(id) + "/runs" + parameter("reason", reason).replaceFirst("&", "?");
+		String authorization = request.getHeader(HttpHeaders.AUTHORIZATION);
+		return toEntity(this.lockServiceClient.postAndWait(path, authorization, ACCEPTANCE_WAIT));
+	}
+
+	@PutMapping("/tasks/{id}/pause")
+	ResponseEntity<byte[]> pauseTask(@PathVariable String id, @RequestBody byte[] body, HttpServletRequest request) {
+		return forward("PUT", taskPath(id) + "/pause", body, request);
+	}
+
+	@DeleteMapping("/tasks/{id}/pause")
+	ResponseEntity<byte[]> resumeTask(@PathVariable String id, @RequestParam(required = false) @Nullable String reason,
+			HttpServletRequest request) {
+		String query = parameter("reason", reason);
+		return forward("DELETE", taskPath(id) + "/pause" + query.replaceFirst("&", "?"), null, request);
+	}
+
+	@PostMapping("/tasks/{id}/stop")
+	ResponseEntity<byte[]> stopTask(@PathVariable String id, @RequestParam(required = false) @Nullable String run,
+			@RequestParam(required = false) @Nullable String reason, HttpServletRequest request) {
+		String query = parameter("run", run) + parameter("reason", reason);
+		return forward("POST", taskPath(id) + "/stop" + query.replaceFirst("&", "?"), null, request);
+	}
+
+	private static String taskPath(String id) {
+		return "/tasks/" + encodeSegment("id", id);
 	}
 
 	/**
@@ -156,8 +197,10 @@ class LockServiceController {
 
 	private ResponseEntity<byte[]> forward(String method, String path, byte @Nullable [] body,
 			HttpServletRequest request) {
-		HttpResponse<byte[]> response = this.lockServiceClient.call(method, path, body,
-				request.getHeader(HttpHeaders.AUTHORIZATION));
+		return toEntity(this.lockServiceClient.call(method, path, body, request.getHeader(HttpHeaders.AUTHORIZATION)));
+	}
+
+	private static ResponseEntity<byte[]> toEntity(HttpResponse<byte[]> response) {
 		if (response.statusCode() == HttpStatus.NO_CONTENT.value()) {
 			return ResponseEntity.noContent().build();
 		}
