@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -98,7 +99,8 @@ public final class LockClient implements AutoCloseable {
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
-	private volatile boolean standingBy;
+	/** Tests whether standby mode applies to the current call. */
+	private volatile @Nullable BooleanSupplier standby;
 
 	volatile @Nullable AcquireInterceptor interceptor;
 
@@ -162,7 +164,27 @@ public final class LockClient implements AutoCloseable {
 	 * tasks are skipped. All other locks work as usual.
 	 */
 	public void standBy() {
-		this.standingBy = true;
+		standBy(() -> true);
+	}
+
+	/**
+	 * Puts this client into {@linkplain #standBy() standby mode}, but lets some direct
+	 * calls of locked tasks run.
+	 * @param skipsCall returns {@code false} if the current call of a task may run;
+	 * invoked on the thread that calls the task
+	 */
+	public void standBy(BooleanSupplier skipsCall) {
+		this.standby = skipsCall;
+	}
+
+	/**
+	 * Returns whether {@linkplain #standBy(BooleanSupplier) standby mode} applies to a
+	 * task that the current thread calls.
+	 * @return {@code true} if the task must not run
+	 */
+	public boolean isStandingByForCaller() {
+		BooleanSupplier skipsCall = this.standby;
+		return skipsCall != null && skipsCall.getAsBoolean();
 	}
 
 	/**
@@ -171,7 +193,7 @@ public final class LockClient implements AutoCloseable {
 	 * processes
 	 */
 	public boolean isStandingBy() {
-		return this.standingBy;
+		return this.standby != null;
 	}
 
 	/**

@@ -34,6 +34,8 @@ import org.springframework.boot.context.properties.bind.Name;
  * addition to the requested wait for the lock
  * @param leadInLane whether an instance that sets roster.lane may become the leader and
  * run locked tasks
+ * @param leadInTests whether a Spring Boot test may become the leader and run scheduled
+ * locked tasks, although it neither uses EmbeddedRoster nor sets the URLs itself
  * @param ownTasks whether scheduled tasks belong to this application alone, which needs
  * spring.application.name. If false, applications with the same task share its runs
  * @param patience how long to retry a request for a lock while no replica responds. A
@@ -45,7 +47,7 @@ record LockClientProperties(@DefaultValue("true") boolean enabled,
 		@DefaultValue Ssl ssl, @DefaultValue("30s") Duration ttl, @Name("wait") @DefaultValue("10s") Duration maxWait,
 		@DefaultValue("wait") OnDeadlock onDeadlock, @DefaultValue("true") boolean renewed,
 		@DefaultValue("2s") Duration connectTimeout, @DefaultValue("5s") Duration answerTimeout, boolean leadInLane,
-		@DefaultValue("true") boolean ownTasks, @DefaultValue("10s") Duration patience) {
+		boolean leadInTests, @DefaultValue("true") boolean ownTasks, @DefaultValue("10s") Duration patience) {
 
 	/**
 	 * The certificates for https URLs.

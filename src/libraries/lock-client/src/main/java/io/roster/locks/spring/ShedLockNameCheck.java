@@ -10,9 +10,6 @@ import net.javacrumbs.shedlock.core.LockProvider;
 
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
-import org.springframework.core.MethodIntrospector;
-import org.springframework.core.annotation.MergedAnnotations;
-import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.scheduling.config.TaskManagementConfigUtils;
 import org.springframework.util.ClassUtils;
 
@@ -25,8 +22,6 @@ import org.springframework.util.ClassUtils;
  */
 record ShedLockNameCheck(ConfigurableListableBeanFactory beans) implements SmartInitializingSingleton {
 
-	private static final String SCHEDULER_LOCK = "net.javacrumbs.shedlock.spring.annotation.SchedulerLock";
-
 	@Override
 	public void afterSingletonsInstantiated() {
 		if (!this.beans.containsBean(TaskManagementConfigUtils.SCHEDULED_ANNOTATION_PROCESSOR_BEAN_NAME)) {
@@ -36,12 +31,15 @@ record ShedLockNameCheck(ConfigurableListableBeanFactory beans) implements Smart
 		if (client == null || !TaskScope.unnamed().equals(client.taskScope()) || !isStoredInRoster()) {
 			return;
 		}
-		for (String name : this.beans.getBeanNamesForType(Object.class, true, false)) {
-			Class<?> type = this.beans.getType(name, false);
-			if (type != null) {
-				findTasks(type).map(ClassUtils::getQualifiedMethodName).forEach(client.taskScope()::requireApplication);
-			}
-		}
+		findTasks().stream().map(ClassUtils::getQualifiedMethodName).forEach(client.taskScope()::requireApplication);
+	}
+
+	boolean hasTasks() {
+		return isStoredInRoster() && !findTasks().isEmpty();
+	}
+
+	private List<Method> findTasks() {
+		return BeanMethods.annotatedWith(BeanMethods.SCHEDULER_LOCK, this.beans);
 	}
 
 	/** A provider that wraps Roster's has another type, but also needs the client. */
@@ -50,21 +48,6 @@ record ShedLockNameCheck(ConfigurableListableBeanFactory beans) implements Smart
 		String[] providers = this.beans.getBeanNamesForType(LockProvider.class, true, false);
 		return providers.length == 1
 				&& Stream.of(this.beans.getDependenciesForBean(providers[0])).anyMatch(clients::contains);
-	}
-
-	private static Stream<Method> findTasks(Class<?> type) {
-		try {
-			MethodIntrospector.MetadataLookup<Method> lookup = (method) -> isTask(method) ? method : null;
-			return MethodIntrospector.selectMethods(type, lookup).keySet().stream();
-		}
-		catch (IllegalStateException _) {
-			// A method refers to a class that is missing.
-			return Stream.empty();
-		}
-	}
-
-	private static boolean isTask(Method method) {
-		return MergedAnnotations.from(method, SearchStrategy.TYPE_HIERARCHY).isPresent(SCHEDULER_LOCK);
 	}
 
 }

@@ -28,6 +28,7 @@ import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.context.annotation.Role;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.ConfigurableEnvironment;
 import org.springframework.core.env.Environment;
 import org.springframework.core.type.AnnotationMetadata;
 
@@ -97,6 +98,14 @@ public final class WithLockAutoConfiguration {
 	@Bean
 	static LaneStandby rosterLaneStandby(Environment environment) {
 		return new LaneStandby(environment);
+	}
+
+	/**
+	 * Creates the post-processor that puts lock clients into standby mode in a test.
+	 */
+	@Bean
+	static TestStandby rosterTestStandby(ConfigurableEnvironment environment, ConfigurableListableBeanFactory beans) {
+		return new TestStandby(environment, beans);
 	}
 
 	/**

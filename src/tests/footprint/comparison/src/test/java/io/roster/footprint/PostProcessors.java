@@ -17,8 +17,8 @@ final class PostProcessors {
 	static final List<String> LEFT_BY_THE_SWITCHES = List.of("LoadBalancerRestClientBuilderBeanPostProcessor",
 			"LoadBalancerRestTemplateBuilderBeanPostProcessor", "LoadBalancerWebClientBuilderBeanPostProcessor",
 			"InstanceAddress", "OwnZone", "ServiceWatchRemoval", "SpringCloudRegistrationBeans", "LaneStandby",
-			"WithLockPostProcessor", "LockedTasks", "TransactionManagerPostProcessor", "RepositoryPostProcessor",
-			"LockClientPostProcessor");
+			"TestStandby", "WithLockPostProcessor", "LockedTasks", "TransactionManagerPostProcessor",
+			"RepositoryPostProcessor", "LockClientPostProcessor");
 
 	static final List<String> RUNNING = Stream.concat(OF_LANES_AND_FAILOVER.stream(), LEFT_BY_THE_SWITCHES.stream())
 		.toList();

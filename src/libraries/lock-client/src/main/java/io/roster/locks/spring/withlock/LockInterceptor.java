@@ -152,7 +152,7 @@ public final class LockInterceptor implements MethodInterceptor {
 		CallOrigin origin = CallOrigin.of(invocation, method, this.detector);
 		boolean skipsIfBusy = method.skipsIfBusy(false);
 		boolean isAffectedByStandby = method.isScheduled() || (origin.isTask && skipsIfBusy);
-		if (client.isStandingBy() && isAffectedByStandby) {
+		if (client.isStandingBy() && isAffectedByStandby && (origin.isTask || client.isStandingByForCaller())) {
 			if (!origin.isTask && !skipsIfBusy) {
 				throw new IllegalStateException(method + " is a scheduled task, and this instance is in standby mode. "
 						+ "To run tasks in a lane, set roster.locks.client.lead-in-lane=true");
