@@ -22,6 +22,8 @@ import io.roster.command.api.StatusReason;
 import io.roster.command.services.Host;
 import io.roster.command.services.LanesCommand;
 import io.roster.command.subcommand.Subcommand;
+import io.roster.command.tasks.ListedRun;
+import io.roster.command.tasks.RecordedTask;
 import io.roster.command.terminal.DurationConverter;
 import io.roster.command.terminal.Failure;
 import io.roster.command.terminal.Terminal;
@@ -32,10 +34,11 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The {@code roster events} command, which lists instance events, changes by operators,
- * lock revocations and leader elections.
+ * lock revocations, failed runs of tasks and leader elections.
  */
 @Command(name = "events",
-		description = "Show what happened: instances that came and went, changes of operators, revoked locks, and elections.",
+		description = "Show what happened: instances that came and went, changes of operators, revoked locks, "
+				+ "failed and lost runs of tasks, and elections.",
 		footer = "Equal events are one line, with the time of the last one. --json has each event.")
 public final class EventsCommand extends Subcommand implements Callable<Integer> {
 
@@ -56,7 +59,9 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			description = "How far to look back, such as 1h30m. 1h by default.")
 	Duration since = Duration.ZERO;
 
-	private boolean areRevocationsMissing;
+	private final Set<String> missingTopics = new HashSet<>();
+
+	private boolean hasTasks;
 
 	@Override
 	public Integer call() {
@@ -141,6 +146,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			all.addAll(readElections(api));
 		}
 		all.addAll(readRevocations(api, Api.path("&lock=%s", Locks.storedName(name)) + within));
+		all.addAll(readFailedRuns(api, Api.path("&application=%s", name)));
 		// During an upgrade, a server may not know the filters yet.
 		all.removeIf((event) -> !event.belongsTo(name));
 		all.addAll(readShareChanges(api, name, all, within));
@@ -177,6 +183,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		readChanges(api, within()).forEach((change) -> all.add(toChangeEvent(change)));
 		all.addAll(readElections(api));
 		all.addAll(readRevocations(api, within()));
+		all.addAll(readFailedRuns(api, ""));
 		return all;
 	}
 
@@ -208,17 +215,36 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			});
 		}
 		catch (Failure ex) {
-			// The other events require neither the operator role nor a lock service.
-			if (!this.areRevocationsMissing) {
-				terminal().printError("revocations are not shown: " + ex.getMessage());
-			}
-			this.areRevocationsMissing = true;
+			warnOfMissing("revocations", ex);
 		}
 		return events;
 	}
 
+	private List<Event> readFailedRuns(Api api, String filter) {
+		List<Event> events = new ArrayList<>();
+		try {
+			Api.Response response = api.read(RecordedTask.PATH + "?runs=true&reported=true" + filter);
+			response.requireCurrent();
+			for (RecordedTask task : RecordedTask.listOf(response)) {
+				this.hasTasks = true;
+				task.failures().forEach((run) -> events.add(toRunEvent(task, run)));
+			}
+		}
+		catch (Failure ex) {
+			warnOfMissing("runs of tasks", ex);
+		}
+		return events;
+	}
+
+	/** The other events require neither the operator role nor a lock service. */
+	private void warnOfMissing(String topic, Failure cause) {
+		if (this.missingTopics.add(topic)) {
+			terminal().printError(topic + " are not shown: " + cause.getMessage());
+		}
+	}
+
 	private void requireKnown(Api api, JsonObject applications, String name) {
-		if (!name.equals(ZOOKEEPER) && !Api.hasNamed(applications, "applications", name)
+		if (!name.equals(ZOOKEEPER) && !this.hasTasks && !Api.hasNamed(applications, "applications", name)
 				&& readEvents(api, name, "").isEmpty() && !Api.hasNamed(api.get("/services"), "services", name)) {
 			throw new Failure(Failure.REFUSED, "no service, application or event has the name " + name);
 		}
@@ -264,6 +290,12 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			text += " (" + entry.getString("reason") + ")";
 		}
 		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text, true, null);
+	}
+
+	private static Event toRunEvent(RecordedTask task, ListedRun run) {
+		String name = run.application().isEmpty() ? task.name() : run.application();
+		String place = run.instance().isEmpty() ? "" : " on " + run.instance();
+		return new Event(run.end(), name, "task %s%s %s".formatted(task.name(), place, run.outcome()));
 	}
 
 	private static Event toElectionEvent(JsonObject election) {

@@ -34,7 +34,9 @@ import picocli.CommandLine.Command;
 		"A service gives 2 while a caller sees too many of its requests fail, by default 20 percent or more. "
 				+ "The percentage shown covers only the affected callers. "
 				+ "An instance that most of its callers have ejected gives 1. Other trouble of callers is only named.",
-		"A scheduled task gives 1 from a failed or lost run until its next success.",
+		"A scheduled task gives 1 from a failed or lost run until its next success. "
+				+ "It also gives 1 if an occurrence was missed and nothing has succeeded for one period plus a minute. "
+				+ "A paused task is only named.",
 		"A deadlock gives 2. So does a lock service that is gone, if it is configured or has answered before. "
 				+ "See 'Findings' in the manual for all findings." },
 		exitCodeListHeading = "%nExit codes:%n", exitCodeList = { "0:all is well", "1:something needs attention",

@@ -18,6 +18,8 @@ class EventsCommandTests {
 
 	private static final String AUDIT = "GET /lock-service/audit?after=0";
 
+	private static final String RUNS = "GET /lock-service/tasks?runs=true&reported=true";
+
 	private static final String HOUR = "&within=3601s";
 
 	@RegisterExtension
@@ -30,6 +32,7 @@ class EventsCommandTests {
 		answerChanges("{'changes':[]}");
 		answer("GET /events?limit=1000&after=0", "{'events':[]}");
 		this.server.answer("GET /ensemble/elections", "{'elections':[]}");
+		this.server.answer(RUNS, "{'tasks':[]}");
 		Instant at = Instant.now().minusSeconds(4_500);
 		answer(AUDIT, """
 				{'more':true,'records':[{'revision':'1','at':'%s','change':'GRANTED','lock':'a','owner':'job'},
@@ -144,7 +147,46 @@ class EventsCommandTests {
 		assertThat(this.server.calls()).containsExactly("GET /config",
 				"GET /events?limit=1000&after=0&name=shop" + HOUR, "GET /changes?limit=11000&name=shop" + HOUR,
 				AUDIT + "&lock=shop" + HOUR, "GET /lock-service/audit?after=2&lock=shop" + HOUR,
-				"GET /changes?limit=11000&area=LANE" + HOUR);
+				RUNS + "&application=shop", "GET /changes?limit=11000&area=LANE" + HOUR);
+	}
+
+	@Test
+	void failedAndLostRunsAreListedNextToThePushes() {
+		Instant push = Instant.now().minusSeconds(600);
+		answerChanges(
+				"{'changes':[{'at':'%s','area':'CONFIGURATION','name':'shop','detail':'a','value':'1','by':'ann'}]}"
+					.formatted(push));
+		String tasks = """
+				{'tasks':[{'name':'Shop.mail','runs':[
+				{'id':'5','result':'FAILED','start':'%1$s','application':'other'},
+				{'id':'4','result':'SKIPPED','start':'%1$s','application':'shop','reason':'BUSY'},
+				{'id':'3','result':'FAILED','start':'%2$s','durationMs':120000,'application':'shop',
+				'owner':'shop@vm:7/Shop.mail#2','exception':'java.io.IOException'},
+				{'id':'2','result':'LOST','start':'%2$s','application':'shop','reason':'MAX_HOLD'},
+				{'id':'1','result':'FAILED','start':'2020-01-01T04:00:00Z','application':'shop'}]}]}"""
+			.formatted(push.plusSeconds(90), push.minusSeconds(60));
+		this.server.answer(RUNS, tasks);
+		this.server.answer(RUNS + "&application=shop", tasks);
+		assertThat(this.server.run("events", "shop").lines()).satisfiesExactly(
+				(head) -> assertThat(head).startsWith("WHEN"),
+				(line) -> assertThat(line)
+					.endsWith("shop  task Shop.mail lost: the method was still running after its maxHold"),
+				(line) -> assertThat(line).endsWith("shop  a: (none) → 1, by ann"),
+				(line) -> assertThat(line).endsWith("shop  task Shop.mail on shop@vm:7 failed: java.io.IOException"));
+		assertThat(this.server.run("events").lines()).hasSize(5);
+
+		this.server.answer(RUNS + "&application=shop", 503, "{'detail':'No lock service is configured.'}");
+		Run withoutLockService = this.server.run("events", "shop");
+		assertThat(withoutLockService.lines()).hasSize(2);
+		assertThat(withoutLockService.err()).contains("runs of tasks are not shown: No lock service");
+	}
+
+	@Test
+	void anApplicationThatHasOnlyTasksIsKnown() {
+		this.server.answer(RUNS + "&application=typo", "{'tasks':[]}");
+		this.server.run("events", "typo").assertFailed(1, "no service, application or event has the name typo");
+		this.server.answer(RUNS + "&application=typo", "{'tasks':[{'name':'Shop.mail'}]}");
+		assertThat(this.server.run("events", "typo").lines()).containsExactly("Nothing happened in the last 1h.");
 	}
 
 	@Test

@@ -4,9 +4,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 
+import io.roster.command.Run;
 import io.roster.command.terminal.Terminal;
 import org.junit.jupiter.api.Test;
+import tools.jackson.databind.JsonNode;
 
 import static io.roster.acceptance.command.SharedServer.eventually;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -44,7 +50,7 @@ abstract class TaskCommands extends AbstractCommands {
 		assertThat(this.roster.rows("tasks", "Shop.mail"))
 			.containsSubsequence("Task|Shop.mail of shop", "Id|mail-1", "Last success|" + shown(9),
 					"Next due|" + shown(-3), shown(5) + "|carl|skipped: the lock was held by dora",
-					"%s|%s|120ms|192.0.2.30:80|failed: java.io.IOException".formatted(shown(8), shown(7)),
+					"%s|%s|120ms|carl (192.0.2.30:80)|failed: java.io.IOException".formatted(shown(8), shown(7)),
 					shown(9) + "|1m 1s|carl|succeeded")
 			.anyMatch((row) -> row.matches(running + "\\|[56]d.*\\|dora\\|running"));
 		assertThat(this.roster.run("status").out()).contains("Shop.mail of shop: skipped " + shown(5),
@@ -68,6 +74,75 @@ abstract class TaskCommands extends AbstractCommands {
 	}
 
 	@Test
+	void aReportedTaskIsRunByHand() throws Exception {
+		String instance = UUID.randomUUID().toString();
+		poll(instance, "close-1", "Till.close");
+		eventually(() -> assertThat(this.roster.rows("tasks", "--application", "till"))
+			.anyMatch((row) -> row.startsWith("Till.close|till|-|no run yet|-|")));
+
+		Future<Run> command = CompletableFuture.supplyAsync(
+				() -> this.roster.run("tasks", "run", "Till.close", "--why", "is fixed"), Thread::startVirtualThread);
+		AtomicReference<JsonNode> requests = new AtomicReference<>();
+		eventually(() -> {
+			requests.set(poll(instance, "close-1", "Till.close"));
+			assertThat(!requests.get().isEmpty() || command.isDone()).isTrue();
+		});
+		assertThat(requests.get()).as(() -> command.resultNow().err()).hasSize(1);
+		String run = requests.get().path(0).path("run").asString();
+		this.server.call("POST", "/api/v1/task-requests/%s/acceptance".formatted(run),
+				"{'instance':'%s','owner':'till@vm:7','task':'close-1'}".formatted(instance));
+		this.server.call("POST", "/api/v1/task-runs",
+				"""
+						{'runs':[{'task':'close-1','name':'Till.close','application':'till','id':'%s','result':'FAILED',
+						'reason':'ROLLED_BACK','start':'%s','durationMs':120,'owner':'till@vm:7/Till.close#1','requestedBy':'ann'}]}"""
+					.formatted(run, Instant.now().minusSeconds(5)));
+
+		Run ended = command.get(2, TimeUnit.MINUTES);
+		assertThat(ended.out()).as(ended.err())
+			.contains("till@vm:7 has accepted the request.",
+					"Result after 120ms: failed: its transaction was rolled back");
+		assertThat(ended.code()).isOne();
+		assertThat(this.roster.rows("tasks", "Till.close"))
+			.contains("requested by ann|TIME|120ms|till@vm:7|failed: its transaction was rolled back");
+		assertThat(this.roster.rows("events", "till"))
+			.contains("TIME|till|task Till.close on till@vm:7 failed: its transaction was rolled back");
+	}
+
+	@Test
+	void aTaskIsPausedAndResumed() {
+		report("wash-1", "Garage.wash", "garage", "SKIPPED", 2, ",'reason':'PAUSED'");
+		eventually(() -> assertThat(this.roster.output("tasks", "Garage.wash")).contains("the task was paused"));
+		this.server.commandOf("ben").run("tasks", "pause", "Garage.wash", "--why", "no water").assertFailed(1);
+
+		assertThat(this.roster.output("tasks", "pause", "Garage.wash", "--why", "no water"))
+			.startsWith("Paused the task Garage.wash of garage.");
+		eventually(() -> assertThat(this.roster.rows("tasks", "Garage.wash"))
+			.contains("Paused|since TIME, by ann (no water)"));
+
+		assertThat(this.roster.output("tasks", "resume", "Garage.wash"))
+			.startsWith("Resumed the task Garage.wash of garage.");
+		eventually(() -> assertThat(this.roster.output("tasks", "Garage.wash")).doesNotContain("Paused"));
+		assertThat(this.roster.output("tasks", "resume", "Garage.wash")).contains("is not paused");
+	}
+
+	@Test
+	void aRunIsStopped() {
+		String run = UUID.randomUUID().toString();
+		String announcement = "{'task':'pump-1','name':'Well.pump','application':'well','run':'%s','start':'%s'}"
+			.formatted(run, Instant.now())
+			.replace("'", "\\'");
+		this.server.queue("pump", "well@vm:7/Well.pump#1", "EXCLUSIVE", "{'roster.run':'%s'}".formatted(announcement));
+		eventually(() -> assertThat(this.roster.output("tasks", "Well.pump")).contains("running"));
+		this.roster.run("tasks", "stop", "Well.pump", "--run", UUID.randomUUID().toString()).assertFailed(1);
+
+		assertThat(this.roster.rows("tasks", "stop", "Well.pump", "--run", run, "--why", "hangs")).satisfiesExactly(
+				(row) -> assertThat(row)
+					.isEqualTo("Stopped the run of Well.pump of well that started at TIME on well@vm:7."),
+				(row) -> assertThat(row).startsWith("Its lease "),
+				(row) -> assertThat(row).contains("not interrupted", "still occupies its scheduler thread"));
+	}
+
+	@Test
 	void aClaimIsListedApartFromTheLocks() {
 		String lock = "task:Depot.count:0123abcd";
 		String claim = "Depot.count: last due %s, claimed by depot".formatted(shown(3));
@@ -77,6 +152,17 @@ abstract class TaskCommands extends AbstractCommands {
 		assertThat(this.roster.rows("locks", lock)).startsWith("Scheduled task " + claim)
 			.anyMatch((row) -> row.startsWith("claim|" + daysAgo(3)));
 		eventually(() -> assertThat(this.roster.run("status").out()).contains(claim));
+	}
+
+	/** Plays an instance that reports a nightly task, and returns its requests. */
+	private JsonNode poll(String instance, String id, String name) {
+		return this.server
+			.call("POST", "/api/v1/task-polls",
+					"""
+							{'instance':'%s','owner':'till@vm:7','application':'till','standingBy':false,
+							'tasks':[{'task':'%s','name':'%s','schedule':'0 0 4 * * * UTC','nextDue':'%s','periodMs':86400000}]}"""
+						.formatted(instance, id, name, daysAgo(-1)))
+			.path("requests");
 	}
 
 	private void report(String id, String name, String application, String result, int daysAgo, String more) {
