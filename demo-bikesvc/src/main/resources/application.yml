@@ -60,6 +60,8 @@ ride:
 stocktaking:
   # "-" switches the task off.
   cron: "*/15 * * * * *"
+bookkeeping:
+  cron: "0 0 4 * * *"
 management:
   endpoints:
     web:

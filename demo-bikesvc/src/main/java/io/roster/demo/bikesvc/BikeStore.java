@@ -43,6 +43,10 @@ class BikeStore {
 			.list();
 	}
 
+	int countRentals() {
+		return this.jdbc.sql("select count(*) from rental").query(Integer.class).single();
+	}
+
 	boolean exists(String bike) {
 		return this.jdbc.sql("select count(*) from bike where id = ?").param(bike).query(Integer.class).single() > 0;
 	}

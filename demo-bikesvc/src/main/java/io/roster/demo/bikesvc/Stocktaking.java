@@ -8,7 +8,7 @@ import org.springframework.scheduling.annotation.Scheduled;
 import org.springframework.stereotype.Component;
 
 /**
- * The scheduled task of the demo. Only one instance runs each of its occurrences.
+ * The frequent task of the demo. Only one instance runs each of its occurrences.
  */
 @Slf4j
 @Component

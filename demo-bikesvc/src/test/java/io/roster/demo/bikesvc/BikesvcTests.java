@@ -46,7 +46,7 @@ class BikesvcTests {
 		ensemble = LocalEnsemble.start(1);
 		lock = new OneLock();
 		application = SpringApplication.run(BikesvcApplication.class, "--server.port=0", "--stocktaking.cron=-",
-				"--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
+				"--bookkeeping.cron=-", "--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
 				"--roster.locks.client.urls=" + lock.url(), "--roster.locks.client.patience=300ms");
 	}
 

@@ -32,7 +32,7 @@ class PushedPriceTests {
 			// It starts although there is no ensemble, with its own price.
 			try (OneLock lock = new OneLock();
 					ConfigurableApplicationContext application = SpringApplication.run(BikesvcApplication.class,
-							"--server.port=0", "--stocktaking.cron=-",
+							"--server.port=0", "--stocktaking.cron=-", "--bookkeeping.cron=-",
 							"--spring.cloud.zookeeper.connect-string=" + ensemble.connectString(),
 							"--spring.cloud.zookeeper.connection-timeout=500ms",
 							"--roster.discovery.startup-wait=100ms", "--roster.locks.client.urls=" + lock.url())) {

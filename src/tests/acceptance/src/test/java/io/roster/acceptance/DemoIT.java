@@ -75,6 +75,7 @@ class DemoIT {
 				changeThePrice(demo, roster);
 				tryALane(demo);
 				seeTheRunsOfTheTask(demo, roster);
+				runTheNightlyTaskByHand(roster);
 				stopUnderLoad(demo, third);
 			}
 			ProcessHandle member = stopAndStartTheLeadingMember(demo);
@@ -230,7 +231,17 @@ class DemoIT {
 		List<String> instances = List.of(demo.uri("demo-bikesvc", 0, "").getAuthority(),
 				demo.uri("demo-bikesvc", 1, "").getAuthority());
 		SOON.untilAsserted(() -> assertThat(roster.output("tasks", "Stocktaking.countBikes"))
-			.containsPattern("(" + String.join("|", instances) + ") +succeeded"));
+			.containsPattern("bikesvc@\\S+ \\((" + String.join("|", instances) + ")\\) +succeeded"));
+	}
+
+	private static void runTheNightlyTaskByHand(InstalledCommand roster) throws IOException, InterruptedException {
+		SOON.untilAsserted(() -> assertThat(roster.output("tasks")).contains("Bookkeeping.countRentals"));
+		assertThat(roster.output("tasks", "run", "Bookkeeping.countRentals"))
+			.contains("Waiting for an instance to start Bookkeeping.countRentals of bikesvc.")
+			.containsPattern("bikesvc@\\S+ has accepted the request.")
+			.containsPattern("Result after .+: succeeded");
+		SOON.untilAsserted(() -> assertThat(roster.output("tasks", "Bookkeeping.countRentals"))
+			.containsPattern("requested by anonymous .* succeeded"));
 	}
 
 	private static void awaitInstances(RunningDemo demo, int expected) {

@@ -161,6 +161,7 @@ public final class RunningApplication implements AutoCloseable {
 		if (name.contains("demo-bikesvc")) {
 			command.add("-Droster.locks.client.urls=http://127.0.0.1:" + FreePorts.next());
 			command.add("-Dstocktaking.cron=-");
+			command.add("-Dbookkeeping.cron=-");
 		}
 		command.addAll(java);
 		command.add("--server.port=" + port);

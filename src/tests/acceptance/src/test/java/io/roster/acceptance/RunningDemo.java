@@ -39,14 +39,14 @@ public final class RunningDemo implements AutoCloseable {
 	}
 
 	/**
-	 * Starts it, and waits until it says that it is ready. Its scheduled task is switched
-	 * off, so that a test finds only its own locks.
+	 * Starts it, and waits until it says that it is ready. Its scheduled tasks are
+	 * switched off, so that a test finds only its own locks.
 	 * @param folder where its data and logs go
 	 * @param options more options of the demo
 	 * @return the running demo
 	 */
 	public static RunningDemo start(Path folder, String... options) {
-		RunningDemo demo = launch(folder, Map.of("STOCKTAKING_CRON", "-"), options);
+		RunningDemo demo = launch(folder, Map.of("STOCKTAKING_CRON", "-", "BOOKKEEPING_CRON", "-"), options);
 		demo.awaitReady();
 		return demo;
 	}
