@@ -3,11 +3,12 @@ package io.roster.acceptance.command;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 
 import io.roster.command.Run;
 import io.roster.command.terminal.Terminal;
@@ -82,13 +83,13 @@ abstract class TaskCommands extends AbstractCommands {
 
 		Future<Run> command = CompletableFuture.supplyAsync(
 				() -> this.roster.run("tasks", "run", "Till.close", "--why", "is fixed"), Thread::startVirtualThread);
-		AtomicReference<JsonNode> requests = new AtomicReference<>();
+		List<JsonNode> requests = new ArrayList<>();
 		eventually(() -> {
-			requests.set(poll(instance, "close-1", "Till.close"));
-			assertThat(!requests.get().isEmpty() || command.isDone()).isTrue();
+			poll(instance, "close-1", "Till.close").forEach(requests::add);
+			assertThat(!requests.isEmpty() || command.isDone()).isTrue();
 		});
-		assertThat(requests.get()).as(() -> command.resultNow().err()).hasSize(1);
-		String run = requests.get().path(0).path("run").asString();
+		assertThat(requests).as(() -> command.resultNow().err()).hasSize(1);
+		String run = requests.getFirst().path("run").asString();
 		this.server.call("POST", "/api/v1/task-requests/%s/acceptance".formatted(run),
 				"{'instance':'%s','owner':'till@vm:7','task':'close-1'}".formatted(instance));
 		this.server.call("POST", "/api/v1/task-runs",
