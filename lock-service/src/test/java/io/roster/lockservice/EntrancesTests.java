@@ -62,6 +62,8 @@ class EntrancesTests {
 
 	private static final TestKey viewer = TestKey.make("vera", "viewer");
 
+	private static final TestKey operator = TestKey.make("olga", "operator");
+
 	@TempDir
 	private static Path folder;
 
@@ -93,8 +95,9 @@ class EntrancesTests {
 	private static Replica replica(String... more) {
 		Replica replica = Replica.start(ensemble.connectString(),
 				Stream
-					.of(TestKey.properties(billing, shipping, viewer), issuer.properties(), more,
-							new String[] { "roster.access.max-body-size=" + BODY_LIMIT + "B" })
+					.of(TestKey.properties(billing, shipping, viewer, operator), issuer.properties(), more,
+							new String[] { "roster.access.max-body-size=" + BODY_LIMIT + "B",
+									"logging.level.io.roster.audit.routine=debug" })
 					.flatMap(Stream::of)
 					.toArray(String[]::new));
 		await().atMost(BOUND).until(replica.bean(ZooKeeperLocks.class)::isAvailable);
@@ -128,6 +131,43 @@ class EntrancesTests {
 		}
 		assertThat(statuses).containsExactly(200, 200, 200, 200, 410, 409, 403, 403, 200, 200, 200, 400, 400, 400, 400,
 				400, 400, 400, 200, 200);
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void routineCallsAreLoggedOnlyAtDebugLevel(CapturedOutput log) throws IOException {
+		String claims = "task:" + this.lock + ":0123abcd";
+		String claim = Replica.lease(claims, UUID.randomUUID());
+		String due = "{\"owner\":\"2026-01-31T04:00:00Z\",\"mode\":\"SHARED\"}";
+		assertLogged("DEBUG", 200, request("PUT", claim, due), log);
+		assertLogged("DEBUG", 409, request("PUT", Replica.lease(claims, UUID.randomUUID()), "{}"), log);
+		assertLogged("INFO", 403, request(viewer.value(), "PUT", claim, due), log);
+		assertLogged("INFO", 403, request(shipping.value(), "DELETE", claim, ""), log);
+		assertLogged("DEBUG", 200, request("DELETE", claim, ""), log);
+		assertLogged("INFO", 200, request(operator.value(), "DELETE", claim + "?force=true", ""), log);
+
+		String run = path();
+		assertLogged("DEBUG", 200, request("PUT", run, "{\"metadata\":{\"roster.application\":\"billing\"}}"), log);
+		assertLogged("INFO", 409, request("PUT", path(), "{}"), log);
+		assertLogged("DEBUG", 200, request("DELETE", run, ""), log);
+
+		String ordinary = path();
+		assertLogged("INFO", 200, request("PUT", ordinary, "{}"), log);
+		assertLogged("DEBUG", 200, request("POST", ordinary + "/renew", ""), log);
+		assertLogged("DEBUG", 200, request("POST", ordinary + "/renew?a=b", ""), log);
+		assertLogged("INFO", 200, request("DELETE", ordinary, ""), log);
+		assertLogged("INFO", 410, request("POST", ordinary + "/renew", ""), log);
+	}
+
+	private static void assertLogged(String level, int status, String request, CapturedOutput log) throws IOException {
+		int logged = log.getAll().length();
+		assertThat(call(plain, request).status()).as(request).isEqualTo(status);
+		await().atMost(BOUND)
+			.pollInterval(Duration.ofMillis(5))
+			.until(() -> log.getAll().indexOf(") from 127.0.0.1: ", logged) >= 0);
+		assertThat(log.getAll().substring(logged).lines()).as(request)
+			.filteredOn((line) -> line.contains(") from 127.0.0.1: "))
+			.allMatch((line) -> line.contains(level));
 	}
 
 	private List<String> table(String held) {

@@ -29,6 +29,8 @@ class CallReports {
 
 	private final ObservationProperties observations;
 
+	private final RoutineCalls routineCalls;
+
 	private final Map<TimerKey, Timer> timers = new ConcurrentHashMap<>();
 
 	/**
@@ -45,7 +47,9 @@ class CallReports {
 		return (status) -> {
 			this.timers.computeIfAbsent(new TimerKey(method, template, status), this::registerTimer)
 				.record(System.nanoTime() - startNanos, TimeUnit.NANOSECONDS);
-			AuditLog.write(new AuditLog.Call(method, path, remoteAddress, template.endsWith("/renew")), caller, status);
+			boolean isRoutine = route != null && this.routineCalls.isRoutine(route, status);
+			AuditLog.Kind kind = isRoutine ? AuditLog.Kind.ROUTINE : AuditLog.Kind.CHANGE;
+			AuditLog.write(new AuditLog.Call(method, path, remoteAddress), kind, caller, status);
 		};
 	}
 

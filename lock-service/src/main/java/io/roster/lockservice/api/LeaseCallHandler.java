@@ -65,6 +65,8 @@ class LeaseCallHandler extends GracefulLifecycle {
 
 	private final JsonMapper json;
 
+	private final RoutineCalls routineCalls;
+
 	private final Set<PendingCall> pendingAcquires = ConcurrentHashMap.newKeySet();
 
 	/**
@@ -158,6 +160,7 @@ class LeaseCallHandler extends GracefulLifecycle {
 	}
 
 	private PendingCall acquire(AcquireRequest request, boolean multiLock, Requester requester) {
+		this.routineCalls.observe(request);
 		CompletableFuture<AcquireResult> outcome = this.admission.acquire(request);
 		CompletableFuture<LockApiResponse> answered = outcome
 			.thenApply((result) -> LeaseResultMapper.forAcquire(result, requester::conceal, this.locks::applicationOf))

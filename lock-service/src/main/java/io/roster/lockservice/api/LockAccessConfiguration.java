@@ -26,7 +26,7 @@ class LockAccessConfiguration {
 	/**
 	 * Lets clients acquire, renew and release leases, report runs and open WebSocket
 	 * connections, and restricts forced releases and the audit trail to operators. Also
-	 * marks the renewal endpoints as such, and opens the Swagger UI to everyone.
+	 * marks the routine endpoints as such, and opens the Swagger UI to everyone.
 	 */
 	@Bean
 	AccessRules lockAccessRules() {
@@ -43,8 +43,10 @@ class LockAccessConfiguration {
 			.require(Role.CLIENT, HttpMethod.GET, ConnectionController.PATH)
 			.require(Role.CLIENT, HttpMethod.DELETE, MULTI_LOCKS + "/{lease}")
 			.require(Role.CLIENT, HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
-			.renewal(HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
-			.renewal(HttpMethod.POST, LEASE + "/renew")
+			.routine(HttpMethod.POST, MULTI_LOCKS + "/{lease}/renew")
+			.routine(HttpMethod.POST, LEASE + "/renew")
+			.routine(HttpMethod.POST, "/api/v1/task-runs")
+			.routine(HttpMethod.POST, "/api/v1/task-polls")
 			.permitAll("/swagger-ui.html", "/swagger-ui/**", "/v3/api-docs/**", "/v3/api-docs.yaml/**");
 	}
 

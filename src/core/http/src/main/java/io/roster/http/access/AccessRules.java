@@ -28,13 +28,13 @@ public final class AccessRules {
 
 	private final List<Rule> rules;
 
-	private final List<RequestMatcher> renewals;
+	private final List<FrequentCall> frequentCalls;
 
 	private final List<RequestMatcher> largeBodies;
 
-	private AccessRules(List<Rule> rules, List<RequestMatcher> renewals, List<RequestMatcher> largeBodies) {
+	private AccessRules(List<Rule> rules, List<FrequentCall> frequentCalls, List<RequestMatcher> largeBodies) {
 		this.rules = rules;
-		this.renewals = renewals;
+		this.frequentCalls = frequentCalls;
 		this.largeBodies = largeBodies;
 	}
 
@@ -47,14 +47,14 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Returns a copy to which the rules, renewals and body size exemptions of another API
-	 * in the same process are appended.
+	 * Returns a copy to which the rules, frequent calls and body size exemptions of
+	 * another API in the same process are appended.
 	 * @param other the rules for other paths
 	 * @return the combined rules
 	 */
 	public AccessRules and(AccessRules other) {
 		return new AccessRules(Stream.concat(this.rules.stream(), other.rules.stream()).toList(),
-				Stream.concat(this.renewals.stream(), other.renewals.stream()).toList(),
+				Stream.concat(this.frequentCalls.stream(), other.frequentCalls.stream()).toList(),
 				Stream.concat(this.largeBodies.stream(), other.largeBodies.stream()).toList());
 	}
 
@@ -145,7 +145,22 @@ public final class AccessRules {
 	 * @return a copy with the endpoint marked
 	 */
 	public AccessRules renewal(HttpMethod method, String path) {
-		return and(new AccessRules(List.of(), List.of(createMatcher(method, path)), List.of()));
+		return with(new FrequentCall(createMatcher(method, path), AuditLog.Kind.RENEWAL));
+	}
+
+	/**
+	 * Marks an endpoint as routine. Its successful calls are audited only at DEBUG, with
+	 * the logger {@code io.roster.audit.routine}.
+	 * @param method the HTTP method
+	 * @param path the Spring MVC path pattern
+	 * @return a copy with the endpoint marked
+	 */
+	public AccessRules routine(HttpMethod method, String path) {
+		return with(new FrequentCall(createMatcher(method, path), AuditLog.Kind.ROUTINE));
+	}
+
+	private AccessRules with(FrequentCall call) {
+		return and(new AccessRules(List.of(), List.of(call), List.of()));
 	}
 
 	/**
@@ -224,8 +239,17 @@ public final class AccessRules {
 		return this.largeBodies.stream().anyMatch((call) -> call.matches(request));
 	}
 
-	boolean isRenewal(HttpServletRequest request) {
-		return this.renewals.stream().anyMatch((renewal) -> renewal.matches(request));
+	/** Returns the kind under which the request is audited if it succeeds. */
+	AuditLog.Kind auditKindOf(HttpServletRequest request) {
+		for (FrequentCall call : this.frequentCalls) {
+			if (call.matcher().matches(request)) {
+				return call.kind();
+			}
+		}
+		return AuditLog.Kind.CHANGE;
+	}
+
+	private record FrequentCall(RequestMatcher matcher, AuditLog.Kind kind) {
 	}
 
 	/**

@@ -40,18 +40,23 @@ final class AuditFilter extends OncePerRequestFilter {
 	@Override
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
-		AuditLog.Call call = new AuditLog.Call(request.getMethod(), request.getRequestURI(), request.getRemoteAddr(),
-				this.rules.isRenewal(request));
+		AuditLog.Call call = new AuditLog.Call(request.getMethod(), request.getRequestURI(), request.getRemoteAddr());
+		AuditLog.Kind kindOfSuccess = this.rules.auditKindOf(request);
 		try {
 			chain.doFilter(request, response);
 		}
 		catch (Throwable ex) {
-			AuditLog.write(call, findCaller(request), HttpStatus.INTERNAL_SERVER_ERROR.value(), isDryRun(request));
+			AuditLog.write(call, AuditLog.Kind.CHANGE, findCaller(request), HttpStatus.INTERNAL_SERVER_ERROR.value(),
+					isDryRun(request));
 			throw ex;
 		}
 		Caller caller = findCaller(request);
 		boolean isDryRun = isDryRun(request);
-		Runnable write = () -> AuditLog.write(call, caller, response.getStatus(), isDryRun);
+		Runnable write = () -> {
+			int status = response.getStatus();
+			boolean succeeded = status < HttpStatus.BAD_REQUEST.value();
+			AuditLog.write(call, succeeded ? kindOfSuccess : AuditLog.Kind.CHANGE, caller, status, isDryRun);
+		};
 		if (request.isAsyncStarted()) {
 			request.getAsyncContext().addListener(new AuditOnCompletion(write));
 		}

@@ -33,10 +33,13 @@ public final class AuditLog {
 	private static final Logger log = LoggerFactory.getLogger("io.roster.audit");
 
 	/**
-	 * The logger for successful renewals, which are frequent and change no ownership. It
-	 * can be silenced separately.
+	 * The logger for successful renewals, which are frequent but may report a change,
+	 * such as a failed health check. It can be silenced separately.
 	 */
 	private static final Logger renewals = LoggerFactory.getLogger("io.roster.audit.renewals");
+
+	/** The logger for calls that healthy clients repeat all day, which logs at DEBUG. */
+	private static final Logger routine = LoggerFactory.getLogger("io.roster.audit.routine");
 
 	private static final int MAX_PATH_CHARS = 1024;
 
@@ -44,22 +47,24 @@ public final class AuditLog {
 	}
 
 	/**
-	 * Logs a completed request at INFO. A successful renewal goes to the separate logger
-	 * for renewals.
+	 * Logs a completed request with the logger for its kind.
 	 * @param call the details of the request
+	 * @param kind the kind of the request, given its response
 	 * @param caller the caller, or {@code null} if unknown
 	 * @param status the HTTP status of the response
 	 */
-	public static void write(Call call, @Nullable Caller caller, int status) {
-		write(call, caller, status, false);
+	public static void write(Call call, Kind kind, @Nullable Caller caller, int status) {
+		write(call, kind, caller, status, false);
 	}
 
-	static void write(Call call, @Nullable Caller caller, int status, boolean isDryRun) {
+	static void write(Call call, Kind kind, @Nullable Caller caller, int status, boolean isDryRun) {
 		String outcome = outcome(status);
-		boolean successfulRenewal = call.renewal && status < HttpStatus.BAD_REQUEST.value();
-		Logger logger = successfulRenewal ? renewals : log;
 		String role = (caller != null && caller.role() != null) ? caller.role().text() : null;
-		var event = logger.atInfo();
+		var event = switch (kind) {
+			case CHANGE -> log.atInfo();
+			case RENEWAL -> renewals.atInfo();
+			case ROUTINE -> routine.atDebug();
+		};
 		if (caller != null) {
 			event = event.addKeyValue("principal", caller.name());
 		}
@@ -92,14 +97,29 @@ public final class AuditLog {
 	}
 
 	/**
+	 * The kinds of requests, which have separate loggers.
+	 */
+	public enum Kind {
+
+		/** A change, or a request that has failed or was refused unexpectedly. */
+		CHANGE,
+
+		/** A successful request that keeps a resource alive, and may report a change. */
+		RENEWAL,
+
+		/** A request of a healthy client that is not logged by default. */
+		ROUTINE
+
+	}
+
+	/**
 	 * The details of a request, captured while the request object is still valid.
 	 *
 	 * @param method the HTTP method
 	 * @param path the path as it was sent, truncated if it is long
 	 * @param remote the address of the client or of its proxy
-	 * @param renewal whether the request only keeps an existing resource alive
 	 */
-	public record Call(String method, String path, String remote, boolean renewal) {
+	public record Call(String method, String path, String remote) {
 
 		/**
 		 * Creates an instance, truncating a long path.
