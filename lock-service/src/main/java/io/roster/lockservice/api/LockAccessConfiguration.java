@@ -19,6 +19,8 @@ class LockAccessConfiguration {
 
 	private static final String LEASES = "/api/v1/locks/{lock}/leases";
 
+	private static final String TASK = "/api/v1/tasks/{id}";
+
 	private static final String LEASE = LeaseRoute.LEASE;
 
 	private static final String MULTI_LOCKS = LeaseRoute.MULTI_LOCKS;
@@ -39,6 +41,14 @@ class LockAccessConfiguration {
 			.require(Role.CLIENT, HttpMethod.POST, LEASE + "/renew")
 			.require(Role.CLIENT, HttpMethod.POST, MULTI_LOCKS)
 			.require(Role.CLIENT, HttpMethod.POST, "/api/v1/task-runs")
+			.require(Role.CLIENT, HttpMethod.POST, "/api/v1/task-polls")
+			.require(Role.CLIENT, HttpMethod.POST, "/api/v1/task-requests/{run}/acceptance")
+			// TaskActionController checks that the grant includes the task's application.
+			.requireOperatorOrGrant(HttpMethod.DELETE, TASK)
+			.requireOperatorOrGrant(HttpMethod.POST, TASK + "/runs")
+			.requireOperatorOrGrant(HttpMethod.PUT, TASK + "/pause")
+			.requireOperatorOrGrant(HttpMethod.DELETE, TASK + "/pause")
+			.requireOperatorOrGrant(HttpMethod.POST, TASK + "/stop")
 			// Every call that is possible on a WebSocket connection requires this role.
 			.require(Role.CLIENT, HttpMethod.GET, ConnectionController.PATH)
 			.require(Role.CLIENT, HttpMethod.DELETE, MULTI_LOCKS + "/{lease}")

@@ -127,7 +127,7 @@ class OperatorController {
 	}
 
 	@Operation(summary = "Read the audit trail",
-			description = "Returns the last 1,000 revocations and forced releases of all replicas, and the last "
+			description = "Returns the last 1,000 revocations, forced releases and actions on tasks of all replicas, and the last "
 					+ "1,000 grants and expiries of the replica that answers. by is the operator, if the service "
 					+ "has credentials. The log of each replica (logger "
 					+ "io.roster.locks.audit) contains all records of that replica.")

@@ -1,5 +1,6 @@
 package io.roster.lockservice.tasks;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
 import java.util.Optional;
@@ -17,25 +18,34 @@ import tools.jackson.databind.json.JsonMapper;
  * @param run the id of the run
  * @param start when the client asked for the lease
  * @param announced whether the client will report a result. Only such a run can be lost
+ * @param requestedBy who asked for the run, if it is not scheduled
  */
 record Announcement(@Nullable String task, @Nullable String name, @Nullable String application, @Nullable String run,
 		@Nullable String due, @Nullable String nextDue, @Nullable String nextDueBy, @Nullable String start,
-		@Nullable String service, @Nullable String endpoint, @Nullable Boolean announced) {
+		@Nullable String service, @Nullable String endpoint, @Nullable Boolean announced,
+		@Nullable String requestedBy) {
 
-	/** Returns the run of a lease that is held now. */
-	static Optional<TaskRun> running(RunLease lease, Instant now) {
-		return parse(lease).flatMap((announcement) -> announcement.toRun(lease, Run.Result.RUNNING, now));
+	/** Returns the run of a lease that exists now. */
+	static Optional<LeasedRun> current(RunLease lease, Instant now) {
+		return parse(lease.announcement())
+			.flatMap((announcement) -> announcement.toRun(lease, Run.Result.RUNNING, null, now)
+				.map((run) -> new LeasedRun(run, lease, announcement.promisesResult())));
 	}
 
 	/** Returns the run of a lease that has ended now, if it had announced a result. */
-	static Optional<TaskRun> lost(RunLease lease, Instant now) {
-		return parse(lease).filter((announcement) -> Boolean.TRUE.equals(announcement.announced))
-			.flatMap((announcement) -> announcement.toRun(lease, Run.Result.LOST, now));
+	static Optional<StoredRun> lost(RunLease lease, boolean isForced, Instant now) {
+		String reason = (isForced || lease.revoked()) ? Run.Reason.REVOKED.name() : null;
+		return parse(lease.announcement()).filter(Announcement::promisesResult)
+			.flatMap((announcement) -> announcement.toRun(lease, Run.Result.LOST, reason, now));
 	}
 
-	private static Optional<Announcement> parse(RunLease lease) {
+	private boolean promisesResult() {
+		return Boolean.TRUE.equals(this.announced);
+	}
+
+	static Optional<Announcement> parse(String text) {
 		try {
-			return Optional.ofNullable(JsonMapper.shared().readValue(lease.announcement(), Announcement.class));
+			return Optional.ofNullable(JsonMapper.shared().readValue(text, Announcement.class));
 		}
 		catch (JacksonException _) {
 			return Optional.empty();
@@ -46,13 +56,13 @@ record Announcement(@Nullable String task, @Nullable String name, @Nullable Stri
 	 * The start is the grant. A replica that was started later has not seen the grant, so
 	 * the client's time counts if it is earlier.
 	 */
-	private Optional<TaskRun> toRun(RunLease lease, Run.Result result, Instant now) {
-		Instant seenHeld = now.minus(lease.held());
+	private Optional<StoredRun> toRun(RunLease lease, Run.Result result, @Nullable String reason, Instant now) {
+		Instant seenHeld = now.minus(Objects.requireNonNullElse(lease.held(), Duration.ZERO));
 		String requested = Objects.requireNonNullElseGet(this.start, seenHeld::toString);
 		try {
-			TaskRun checked = new RunReport(this.task, this.name, this.nextDue, this.nextDueBy, this.run, null,
-					this.due, requested, null, this.application, lease.owner(), this.service, this.endpoint, null, null,
-					null)
+			StoredRun checked = new RunReport(this.task, this.name, this.nextDue, this.nextDueBy, this.run, null,
+					this.due, requested, null, this.application, lease.owner(), this.service, this.endpoint, null,
+					reason, null, this.requestedBy)
 				.check(result);
 			Instant granted = checked.run().start().plus(lease.waited());
 			return Optional.of(checked.startedAt(granted.isBefore(seenHeld) ? granted : seenHeld));

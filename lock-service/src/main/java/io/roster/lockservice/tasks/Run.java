@@ -21,8 +21,9 @@ public record Run(@Schema(description = "The id of the run, a UUID") String id,
 		@Schema(description = "The service of the instance, if it is registered") @Nullable String service,
 		@Schema(description = "The host and port of the instance, if it is registered") @Nullable String endpoint,
 		@Schema(description = "The class of the exception") @Nullable String exception,
-		@Schema(description = "Why the run was skipped") @Nullable SkipReason reason,
-		@Schema(description = "Who held the lock when the run was skipped") @Nullable String holder) {
+		@Schema(description = "Why the run was skipped, has failed or was lost") @Nullable Reason reason,
+		@Schema(description = "Who held the lock when the run was skipped") @Nullable String holder,
+		@Schema(description = "Who asked for the run, if it was not scheduled") @Nullable String requestedBy) {
 
 	/** Returns the start if the duration is unknown. */
 	Instant end() {
@@ -31,7 +32,7 @@ public record Run(@Schema(description = "The id of the run, a UUID") String id,
 
 	Run startedAt(Instant time) {
 		return new Run(this.id, this.result, this.due, time, this.durationMs, this.application, this.owner,
-				this.service, this.endpoint, this.exception, this.reason, this.holder);
+				this.service, this.endpoint, this.exception, this.reason, this.holder, this.requestedBy);
 	}
 
 	/** The result of a run. */
@@ -41,10 +42,10 @@ public record Run(@Schema(description = "The id of the run, a UUID") String id,
 
 	}
 
-	/** The reason why a run was skipped. */
-	public enum SkipReason {
+	/** The reason why a run was skipped, has failed or was lost. */
+	public enum Reason {
 
-		BUSY, FAILED, LATE, STOPPED
+		BUSY, FAILED, LATE, STOPPED, PAUSED, KEPT, ROLLED_BACK, MAX_HOLD, REVOKED
 
 	}
 

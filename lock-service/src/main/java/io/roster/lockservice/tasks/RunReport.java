@@ -1,12 +1,7 @@
 package io.roster.lockservice.tasks;
 
-import java.time.Instant;
-import java.time.format.DateTimeParseException;
-import java.time.temporal.ChronoUnit;
 import java.util.EnumSet;
-import java.util.Locale;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 import io.roster.locks.InvalidLockRequestException;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -40,25 +35,13 @@ public record RunReport(
 		@Schema(description = "The host and port of the instance", example = "10.0.0.7:8080") @Nullable String endpoint,
 		@Schema(description = "The class of the exception, without its message",
 				example = "java.net.ConnectException") @Nullable String exception,
-		@Schema(description = "Why the run was skipped",
-				allowableValues = { "BUSY", "FAILED", "LATE", "STOPPED" }) @Nullable String reason,
+		@Schema(description = "Why the run was skipped, has failed or was lost",
+				allowableValues = { "BUSY", "FAILED", "LATE", "STOPPED", "PAUSED", "KEPT", "ROLLED_BACK", "MAX_HOLD",
+						"REVOKED" }) @Nullable String reason,
 		@Schema(description = "Who held the lock when the run was skipped",
-				example = "billing-2") @Nullable String holder){
-
-	private static final int MAX_TEXT_CHARS = 200;
-
-	/** ZooKeeper refuses the names {@code .} and {@code ..}. */
-	private static final Pattern TASK = Pattern.compile("(?!\\.\\.?$)[A-Za-z0-9._~-]{1,200}");
-
-	private static final Pattern UUID = Pattern.compile("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
-
-	/** JSON needs six bytes for each of these, and they could forge a line of a log. */
-	private static final Pattern UNPRINTABLE = Pattern.compile("[\\p{Cc}\\p{Cs}]");
-
-	/** Not all clients can display a year with five digits. */
-	private static final Instant LATEST = Instant.parse("9999-12-31T23:59:59Z");
-
-	private static final long MAX_DURATION_MS = ChronoUnit.CENTURIES.getDuration().toMillis();
+				example = "billing-2") @Nullable String holder,
+		@Schema(description = "Who asked for the run, if it was not scheduled",
+				example = "ann") @Nullable String requestedBy){
 
 	private static final Set<Run.Result> ENDS = EnumSet.complementOf(EnumSet.of(Run.Result.RUNNING));
 
@@ -66,78 +49,25 @@ public record RunReport(
 	 * Checks the fields, and cuts long texts.
 	 * @throws InvalidLockRequestException if a field is missing or invalid
 	 */
-	TaskRun check() {
-		return check(constant("result", required("result", this.result), ENDS));
+	StoredRun check() {
+		return check(Fields.constant("result", Fields.required("result", this.result), ENDS));
 	}
 
 	/** Checks the fields like {@link #check()}, but uses the given result. */
-	TaskRun check(Run.Result result) {
-		String task = matching("task", this.task, TASK, "1 to 200 letters, digits and ._~-");
-		String id = matching("id", this.id, UUID, "a UUID").toLowerCase(Locale.ROOT);
-		if (this.durationMs != null && (this.durationMs < 0 || this.durationMs > MAX_DURATION_MS)) {
-			throw invalid("durationMs", "from 0 to " + MAX_DURATION_MS, this.durationMs.toString());
-		}
-		Run.SkipReason reason = (this.reason != null)
-				? constant("reason", this.reason, EnumSet.allOf(Run.SkipReason.class)) : null;
-		Run run = new Run(id, result, optionalTime("due", this.due), time("start", required("start", this.start)),
-				this.durationMs, optionalText(this.application), optionalText(this.owner), optionalText(this.service),
-				optionalText(this.endpoint), optionalText(this.exception), reason, optionalText(this.holder));
-		return new TaskRun(task, text(required("name", this.name)), optionalTime("nextDue", this.nextDue),
-				optionalTime("nextDueBy", this.nextDueBy), run);
-	}
-
-	private static String required(String field, @Nullable String value) {
-		if (value == null || value.isBlank()) {
-			throw new InvalidLockRequestException(field, "A run needs the field %s.".formatted(field));
-		}
-		return value;
-	}
-
-	private static String matching(String field, @Nullable String value, Pattern pattern, String expected) {
-		String present = required(field, value);
-		if (!pattern.matcher(present).matches()) {
-			throw invalid(field, expected, present);
-		}
-		return present;
-	}
-
-	private static <E extends Enum<E>> E constant(String field, String value, Set<E> allowed) {
-		return allowed.stream()
-			.filter((each) -> each.name().equals(value))
-			.findFirst()
-			.orElseThrow(() -> invalid(field, "one of " + allowed, value));
-	}
-
-	private static @Nullable Instant optionalTime(String field, @Nullable String value) {
-		return (value != null) ? time(field, value) : null;
-	}
-
-	private static Instant time(String field, String value) {
-		Instant time;
-		try {
-			time = Instant.parse(value);
-		}
-		catch (DateTimeParseException _) {
-			throw invalid(field, "a time such as 2026-01-31T04:00:00Z", value);
-		}
-		if (time.isBefore(Instant.EPOCH) || time.isAfter(LATEST)) {
-			throw invalid(field, "a time in the years 1970 to 9999", value);
-		}
-		return time.truncatedTo(ChronoUnit.MILLIS);
-	}
-
-	static @Nullable String optionalText(@Nullable String value) {
-		return (value != null && !value.isBlank()) ? text(value) : null;
-	}
-
-	static String text(String value) {
-		String cut = (value.length() > MAX_TEXT_CHARS) ? value.substring(0, MAX_TEXT_CHARS - 1) + "…" : value;
-		return UNPRINTABLE.matcher(cut).replaceAll("\uFFFD");
-	}
-
-	private static InvalidLockRequestException invalid(String field, String expected, String value) {
-		return new InvalidLockRequestException(field,
-				"%s is %s, and not '%s'.".formatted(field, expected, text(value)));
+	StoredRun check(Run.Result result) {
+		String task = Fields.taskId(this.task);
+		String id = Fields.uuid("id", this.id);
+		var _ = Fields.optionalMillis("durationMs", this.durationMs);
+		Run.Reason reason = (this.reason != null)
+				? Fields.constant("reason", this.reason, EnumSet.allOf(Run.Reason.class)) : null;
+		Run run = new Run(id, result, Fields.optionalTime("due", this.due),
+				Fields.time("start", Fields.required("start", this.start)), this.durationMs,
+				Fields.optionalText(this.application), Fields.optionalText(this.owner),
+				Fields.optionalText(this.service), Fields.optionalText(this.endpoint),
+				Fields.optionalText(this.exception), reason, Fields.optionalText(this.holder),
+				Fields.optionalText(this.requestedBy));
+		return new StoredRun(task, Fields.text(Fields.required("name", this.name)),
+				Fields.optionalTime("nextDue", this.nextDue), Fields.optionalTime("nextDueBy", this.nextDueBy), run);
 	}
 
 }

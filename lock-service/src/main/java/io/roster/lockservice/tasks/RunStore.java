@@ -13,24 +13,14 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Coordination;
-import io.roster.coordination.Mirror;
-import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
 import io.roster.coordination.Snapshot;
 import io.roster.coordination.ZnodeGrant;
-import io.roster.coordination.znode.Reply;
-import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.Znodes;
 import io.roster.locks.LocksUnavailableException;
 import org.apache.zookeeper.CreateMode;
@@ -49,46 +39,37 @@ final class RunStore implements AutoCloseable {
 
 	static final String ROOT = "/roster/tasks";
 
-	private static final int MAX_RUN_BYTES = 16 * 1024;
-
-	private static final int MAX_ATTEMPTS = 10;
-
-	private static final int REPLY_TIMEOUT_SECONDS = 10;
-
 	/** A larger transaction replaces no further task, to stay below ZooKeeper's 1 MB. */
 	private static final int MAX_CHANGES_TO_REPLACE = 1000;
 
-	private final Mirror mirror;
+	private final ZnodeTree tree;
 
 	private final int maxTasks;
 
 	/** An entry goes when the mirror drops its node. */
-	private final Map<Node, Optional<TaskRun>> parsed = Collections.synchronizedMap(new WeakHashMap<>());
+	private final Map<Node, Optional<StoredRun>> parsed = Collections.synchronizedMap(new WeakHashMap<>());
 
 	RunStore(Coordination coordination, int maxTasks) {
-		this.mirror = coordination.mirror(ROOT, MirrorOptions.withDataUpTo(MAX_RUN_BYTES));
+		this.tree = new ZnodeTree(coordination, ROOT, List.of(ROOT));
 		this.maxTasks = maxTasks;
 	}
 
-	/** Fails unless the runs have been read. They stay readable during an outage. */
 	void requireLoaded() {
-		if (!this.mirror.snapshot().loaded()) {
-			throw unavailable("the runs of the tasks have not been read yet");
-		}
+		this.tree.requireLoaded();
 	}
 
 	/** Returns a number that changes with the runs. Compare it only for equality. */
 	long revision() {
-		return this.mirror.snapshot().revision();
+		return this.tree.snapshot().revision();
 	}
 
 	List<String> taskIds() {
-		return this.mirror.snapshot().children(ROOT).stream().map(Node::name).toList();
+		return this.tree.snapshot().children(ROOT).stream().map(Node::name).toList();
 	}
 
 	/** Returns the tasks that do not give their place to a new task. */
 	List<String> idsOfTasksWithResults() {
-		Snapshot snapshot = this.mirror.snapshot();
+		Snapshot snapshot = this.tree.snapshot();
 		return snapshot.children(ROOT)
 			.stream()
 			.map(Node::name)
@@ -108,20 +89,34 @@ final class RunStore implements AutoCloseable {
 	}
 
 	/** Returns the runs by their ids, without znodes that are no runs. */
-	Map<String, TaskRun> runsOf(String task) {
-		return runsOf(this.mirror.snapshot(), task);
+	Map<String, StoredRun> runsOf(String task) {
+		return runsOf(this.tree.snapshot(), task);
 	}
 
-	private Map<String, TaskRun> runsOf(Snapshot snapshot, String task) {
-		Map<String, TaskRun> runs = new HashMap<>();
+	private Map<String, StoredRun> runsOf(Snapshot snapshot, String task) {
+		Map<String, StoredRun> runs = new HashMap<>();
 		for (Node node : snapshot.children(path(task))) {
 			parse(task, node).ifPresent((run) -> runs.put(node.name(), run));
 		}
 		return runs;
 	}
 
-	private Optional<TaskRun> parse(String task, Node node) {
-		return this.parsed.computeIfAbsent(node, (_) -> TaskRun.parse(task, node.name(), node.data()));
+	/**
+	 * Returns the name of a task, which is part of its id, without reading all of its
+	 * runs.
+	 */
+	Optional<String> nameOf(String task) {
+		for (Node node : this.tree.snapshot().children(path(task))) {
+			Optional<StoredRun> run = parse(task, node);
+			if (run.isPresent()) {
+				return run.map(StoredRun::name);
+			}
+		}
+		return Optional.empty();
+	}
+
+	private Optional<StoredRun> parse(String task, Node node) {
+		return this.parsed.computeIfAbsent(node, (_) -> StoredRun.parse(task, node.name(), node.data()));
 	}
 
 	/**
@@ -129,16 +124,16 @@ final class RunStore implements AutoCloseable {
 	 * the limit, a new task replaces one without results.
 	 * @return the ids of the tasks that were left out, because there are too many
 	 */
-	Set<String> add(List<TaskRun> runs) {
-		Map<String, List<TaskRun>> byTask = runs.stream()
-			.collect(Collectors.groupingBy(TaskRun::task, LinkedHashMap::new, Collectors.toList()));
+	Set<String> add(List<StoredRun> runs) {
+		Map<String, List<StoredRun>> byTask = runs.stream()
+			.collect(Collectors.groupingBy(StoredRun::task, LinkedHashMap::new, Collectors.toList()));
 		Set<String> refused = new HashSet<>();
-		commit((snapshot, znodes) -> {
+		this.tree.commit((snapshot, znodes) -> {
 			refused.clear();
 			List<Op> changes = new ArrayList<>();
 			int room = this.maxTasks - snapshot.children(ROOT).size();
 			Iterator<Node> replaceable = replaceableTasks(snapshot, byTask.keySet()).iterator();
-			for (Map.Entry<String, List<TaskRun>> task : byTask.entrySet()) {
+			for (Map.Entry<String, List<StoredRun>> task : byTask.entrySet()) {
 				if (snapshot.node(path(task.getKey())).isEmpty()) {
 					if (room > 0) {
 						room--;
@@ -168,10 +163,10 @@ final class RunStore implements AutoCloseable {
 				.thenComparingLong(Node::czxid));
 	}
 
-	private List<Op> planRuns(Snapshot snapshot, Znodes znodes, String task, List<TaskRun> added) {
-		Map<String, TaskRun> stored = runsOf(snapshot, task);
-		Map<String, TaskRun> merged = new HashMap<>(stored);
-		for (TaskRun run : added) {
+	private List<Op> planRuns(Snapshot snapshot, Znodes znodes, String task, List<StoredRun> added) {
+		Map<String, StoredRun> stored = runsOf(snapshot, task);
+		Map<String, StoredRun> merged = new HashMap<>(stored);
+		for (StoredRun run : added) {
 			merged.merge(run.run().id(), run, (known, _) -> run.replaces(known) ? run : known);
 		}
 		Set<String> kept = new TaskHistory(merged.values()).idsToKeep();
@@ -201,11 +196,19 @@ final class RunStore implements AutoCloseable {
 	 * Deletes a task with its runs, unless it gets another run meanwhile that fails the
 	 * condition.
 	 * @param condition tests the stored runs by their ids, also if there are none
+	 * @param others further changes for the same transaction
+	 * @return whether anything was changed
 	 */
-	void deleteIf(String task, Predicate<Map<String, TaskRun>> condition) {
-		commit((snapshot, _) -> {
-			boolean deletes = condition.test(runsOf(snapshot, task)) && snapshot.node(path(task)).isPresent();
-			return deletes ? deleteTree(snapshot, path(task)) : List.of();
+	boolean deleteIf(String task, Predicate<Map<String, StoredRun>> condition, List<Op> others) {
+		return this.tree.commit((snapshot, _) -> {
+			if (!condition.test(runsOf(snapshot, task))) {
+				return List.of();
+			}
+			List<Op> changes = new ArrayList<>(others);
+			if (snapshot.node(path(task)).isPresent()) {
+				changes.addAll(deleteTree(snapshot, path(task)));
+			}
+			return changes;
 		});
 	}
 
@@ -216,67 +219,8 @@ final class RunStore implements AutoCloseable {
 		return deletes;
 	}
 
-	/** Waits until the mirror has all that other replicas have written so far. */
 	void sync() {
-		requireDecided(await(Znodes.inStepWith(this.mirror).sync()));
-		await(this.mirror.caughtUp());
-	}
-
-	private void commit(BiFunction<Snapshot, Znodes, List<Op>> plan) {
-		for (int attempt = 0; attempt < MAX_ATTEMPTS; attempt++) {
-			if (this.mirror.stale()) {
-				throw unavailable("the ensemble cannot be reached");
-			}
-			Znodes znodes = Znodes.inStepWith(this.mirror);
-			Snapshot snapshot = this.mirror.snapshot();
-			List<Op> changes = plan.apply(snapshot, znodes);
-			if (changes.isEmpty()) {
-				return;
-			}
-			if (snapshot.node(ROOT).isEmpty()) {
-				requireDecided(await(znodes.ensure(ROOT, ZnodeGrant.PRIVATE)));
-			}
-			Reply reply = await(znodes.commit(changes));
-			if (reply.isDone()) {
-				await(this.mirror.caughtUp());
-				return;
-			}
-			requireDecided(reply);
-			sync();
-		}
-		throw unavailable("other replicas keep changing the runs of these tasks");
-	}
-
-	private void requireDecided(Reply reply) {
-		if (reply.isOverQuota()) {
-			throw new IllegalStateException("the ZooKeeper quota is full", reply.failure());
-		}
-		if (reply.outcome() == RequestOutcome.LOST) {
-			throw unavailable("the connection to the ensemble was lost");
-		}
-		if (reply.outcome() == RequestOutcome.REFUSED) {
-			throw unavailable("the ensemble refuses to write below " + ROOT + ": " + reply.failure());
-		}
-	}
-
-	private <T> T await(CompletableFuture<T> reply) {
-		try {
-			return reply.get(REPLY_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-		}
-		catch (InterruptedException _) {
-			Thread.currentThread().interrupt();
-			throw unavailable("this replica of the lock service stops");
-		}
-		catch (TimeoutException _) {
-			throw unavailable("the ensemble did not answer in time");
-		}
-		catch (ExecutionException ex) {
-			throw new CompletionException(ex.getCause());
-		}
-	}
-
-	private LocksUnavailableException unavailable(String reason) {
-		return LocksUnavailableException.because(Objects.requireNonNullElse(this.mirror.refusal(), reason));
+		this.tree.sync();
 	}
 
 	private static String path(String task) {
@@ -285,7 +229,7 @@ final class RunStore implements AutoCloseable {
 
 	@Override
 	public void close() {
-		this.mirror.close();
+		this.tree.close();
 	}
 
 }

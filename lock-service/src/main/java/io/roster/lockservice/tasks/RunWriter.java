@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Supplier;
 
 import io.roster.coordination.thread.TaskThread;
 import io.roster.locks.LocksUnavailableException;
@@ -36,7 +35,7 @@ final class RunWriter implements AutoCloseable {
 	private final Queue<Call> calls = new LinkedBlockingQueue<>(MAX_WAITING_CALLS);
 
 	/** No client repeats these runs, so they stay here during an outage. */
-	private final Queue<TaskRun> losses = new LinkedBlockingQueue<>(MAX_WAITING_LOSSES);
+	private final Queue<StoredRun> losses = new LinkedBlockingQueue<>(MAX_WAITING_LOSSES);
 
 	private final AtomicBoolean isWriteQueued = new AtomicBoolean();
 
@@ -54,7 +53,7 @@ final class RunWriter implements AutoCloseable {
 	 * Stores the runs that a client has reported.
 	 * @return the ids of those of their tasks for which there was no room
 	 */
-	CompletableFuture<List<String>> write(List<TaskRun> runs) {
+	CompletableFuture<List<String>> write(List<StoredRun> runs) {
 		Call call = new Call(runs, new CompletableFuture<>());
 		if (!this.calls.offer(call)) {
 			throw LocksUnavailableException.because("too many reports of runs wait at this replica");
@@ -64,15 +63,10 @@ final class RunWriter implements AutoCloseable {
 	}
 
 	/** Stores a lost run as soon as the ensemble can be reached. Does not block. */
-	void writeLoss(TaskRun run) {
+	void writeLoss(StoredRun run) {
 		if (this.losses.offer(run)) {
 			requestWrite();
 		}
-	}
-
-	/** Runs other work with the store between two transactions. */
-	<T> CompletableFuture<T> submit(Supplier<T> work) {
-		return CompletableFuture.supplyAsync(work, this.thread);
 	}
 
 	void repeat(Runnable work, Duration pause) {
@@ -94,7 +88,7 @@ final class RunWriter implements AutoCloseable {
 
 	private void writeCalls() {
 		List<Call> taken = new ArrayList<>();
-		List<TaskRun> runs = new ArrayList<>();
+		List<StoredRun> runs = new ArrayList<>();
 		while (runs.size() < FULL_TRANSACTION && !this.calls.isEmpty()) {
 			Call call = this.calls.remove();
 			taken.add(call);
@@ -107,7 +101,7 @@ final class RunWriter implements AutoCloseable {
 			Set<String> refused = this.store.add(runs);
 			for (Call call : taken) {
 				call.refused()
-					.complete(call.runs().stream().map(TaskRun::task).filter(refused::contains).distinct().toList());
+					.complete(call.runs().stream().map(StoredRun::task).filter(refused::contains).distinct().toList());
 			}
 		}
 		catch (RuntimeException ex) {
@@ -118,7 +112,7 @@ final class RunWriter implements AutoCloseable {
 	private void writeLosses() {
 		try {
 			while (!this.losses.isEmpty()) {
-				List<TaskRun> runs = this.losses.stream().limit(FULL_TRANSACTION).toList();
+				List<StoredRun> runs = this.losses.stream().limit(FULL_TRANSACTION).toList();
 				var _ = this.store.add(runs);
 				runs.forEach((_) -> this.losses.remove());
 				this.isFailing = false;
@@ -139,7 +133,7 @@ final class RunWriter implements AutoCloseable {
 		this.thread.close();
 	}
 
-	private record Call(List<TaskRun> runs, CompletableFuture<List<String>> refused) {
+	private record Call(List<StoredRun> runs, CompletableFuture<List<String>> refused) {
 	}
 
 }

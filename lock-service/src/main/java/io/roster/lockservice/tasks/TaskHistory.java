@@ -7,10 +7,10 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
-import io.roster.locks.LockSummary;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,23 +25,35 @@ final class TaskHistory {
 
 	private static final Duration OVERDUE_AFTER = Duration.ofMinutes(1);
 
-	private static final Comparator<TaskRun> NEWEST_FIRST = Comparator.comparing((TaskRun each) -> each.run().start())
+	private static final Comparator<StoredRun> NEWEST_FIRST = Comparator
+		.comparing((StoredRun each) -> each.run().start())
 		.thenComparing((each) -> each.run().end())
 		.thenComparing((each) -> each.run().id())
 		.reversed();
 
-	private final List<TaskRun> runs;
+	private final List<StoredRun> runs;
 
 	/**
 	 * Creates the history.
-	 * @param runs at least one run, in any order
+	 * @param runs the runs, in any order
 	 */
-	TaskHistory(Collection<TaskRun> runs) {
+	TaskHistory(Collection<StoredRun> runs) {
 		this.runs = runs.stream().sorted(NEWEST_FIRST).toList();
 	}
 
-	TaskRun newest() {
-		return this.runs.getFirst();
+	/** Returns the runs, the newest first. */
+	Stream<Run> runs() {
+		return this.runs.stream().map(StoredRun::run);
+	}
+
+	Optional<StoredRun> newest() {
+		return this.runs.stream().findFirst();
+	}
+
+	/** Returns the start of the oldest run that still runs. */
+	@Nullable Instant runningSince() {
+		List<Run> running = withResult(Set.of(Run.Result.RUNNING)).toList();
+		return running.isEmpty() ? null : running.getLast().start();
 	}
 
 	@Nullable Run lastSuccess() {
@@ -56,7 +68,7 @@ final class TaskHistory {
 	}
 
 	private Stream<Run> withResult(Set<Run.Result> results) {
-		return this.runs.stream().map(TaskRun::run).filter((run) -> results.contains(run.result()));
+		return runs().filter((run) -> results.contains(run.result()));
 	}
 
 	/** Returns the ids of the last runs, of the last success, and of the failure. */
@@ -71,11 +83,11 @@ final class TaskHistory {
 	 * Older runs do not count, because the schedule may have changed. But a long run that
 	 * has ended after the newest skip knows a later due time than that skip.
 	 */
-	private @Nullable Instant nextDue() {
-		Instant newestStart = newest().run().start();
+	private @Nullable Instant nextDueOfRuns() {
+		Instant newestStart = this.runs.getFirst().run().start();
 		return this.runs.stream()
 			.filter((each) -> !each.run().end().isBefore(newestStart))
-			.map(TaskRun::nextDue)
+			.map(StoredRun::nextDue)
 			.filter(Objects::nonNull)
 			.max(Comparator.naturalOrder())
 			.orElse(null);
@@ -83,49 +95,52 @@ final class TaskHistory {
 
 	/** Returns the end of the last run, or the next due time if that is later. */
 	private Instant quietSince() {
-		return Stream.concat(this.runs.stream().map((each) -> each.run().end()), Stream.ofNullable(nextDue()))
+		return Stream.concat(this.runs.stream().map((each) -> each.run().end()), Stream.ofNullable(nextDueOfRuns()))
 			.max(Comparator.naturalOrder())
 			.orElseThrow();
 	}
 
 	boolean isExpired(Instant now) {
-		return quietSince().plus(RETENTION).isBefore(now);
+		return this.runs.isEmpty() || quietSince().plus(RETENTION).isBefore(now);
 	}
 
 	/**
-	 * Returns the state of the task.
-	 * @param claims the locks with claims for tasks of the same name
+	 * Returns when the task is due. Runs from before its present schedule do not know
+	 * that.
 	 */
-	Task toTask(List<LockSummary> claims, Instant now) {
-		List<Run> running = withResult(Set.of(Run.Result.RUNNING)).toList();
-		Instant runningSince = running.isEmpty() ? null : running.getLast().start();
-		Instant nextDue = nextDue();
-		Instant deadline = Stream.concat(Stream.of(quietSince()), Stream.ofNullable(newest().nextDueBy()))
-			.max(Comparator.naturalOrder())
-			.orElseThrow();
-		boolean isLate = nextDue != null && deadline.plus(OVERDUE_AFTER).isBefore(now);
-		boolean isOverdue = isLate && running.isEmpty() && claims.stream().noneMatch((lock) -> claims(lock, nextDue));
-		TaskRun newest = newest();
-		return new Task(newest.task(), newest.name(), newest.run().application(), newest.run(), runningSince,
-				lastSuccess(), failure(), nextDue, isOverdue, listedRuns());
+	@Nullable Instant nextDue(@Nullable Schedule schedule) {
+		if (schedule != null && hasNoRunSince(schedule.since())) {
+			return schedule.firstDue();
+		}
+		return this.runs.isEmpty() ? null : nextDueOfRuns();
 	}
 
-	private boolean claims(LockSummary lock, @Nullable Instant due) {
-		if (lock.task() == null || due == null || lock.task().due().isBefore(due)) {
+	private boolean hasNoRunSince(Instant time) {
+		return runs().allMatch((run) -> run.start().isBefore(time));
+	}
+
+	/** Returns whether the next run should have started over a minute ago. */
+	boolean isLate(@Nullable Schedule schedule, Instant now) {
+		if (nextDue(schedule) == null || runningSince() != null) {
 			return false;
 		}
-		String application = lock.application();
-		return application == null
-				|| this.runs.stream().anyMatch((each) -> application.equals(each.run().application()));
+		Instant limit = now.minus(OVERDUE_AFTER);
+		if (schedule != null && hasNoRunSince(schedule.since())) {
+			return schedule.firstDueBy() != null && schedule.firstDueBy().isBefore(limit);
+		}
+		Instant dueBy = this.runs.getFirst().nextDueBy();
+		return quietSince().isBefore(limit) && (dueBy == null || dueBy.isBefore(limit));
 	}
 
-	/** The skips behind a hanging run must not push it out of the list. */
-	private List<Run> listedRuns() {
+	/** Skips must not push a hanging run or the failure out of the list. */
+	List<Run> listedRuns() {
+		Run failure = failure();
 		return this.runs.stream()
-			.sorted(Comparator.comparing((each) -> each.run().result() != Run.Result.RUNNING))
+			.sorted(Comparator
+				.comparing((each) -> each.run().result() != Run.Result.RUNNING && !each.run().equals(failure)))
 			.limit(KEPT_RUNS)
 			.sorted(NEWEST_FIRST)
-			.map(TaskRun::run)
+			.map(StoredRun::run)
 			.toList();
 	}
 

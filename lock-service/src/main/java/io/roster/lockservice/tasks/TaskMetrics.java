@@ -2,6 +2,7 @@ package io.roster.lockservice.tasks;
 
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
@@ -28,10 +29,12 @@ class TaskMetrics {
 
 	private final Series failed;
 
+	private final Series missed;
+
 	private final TaskThread thread = new TaskThread("roster-task-metrics");
 
 	/** Confined to the thread. */
-	private long shownRevision = Long.MIN_VALUE;
+	private List<Long> shownRevision = List.of();
 
 	TaskMetrics(ScheduledTasks tasks, MeterRegistry registry) {
 		this.tasks = tasks;
@@ -40,30 +43,37 @@ class TaskMetrics {
 			.baseUnit("seconds")
 			.register(registry));
 		this.failed = new Series(MultiGauge.builder("roster.tasks.failed")
-			.description("1 if a run of a scheduled task has failed or was lost, and no success has followed")
+			.description(
+					"1 if a run of a scheduled task has failed or was lost, no success has followed, and the task is not paused")
+			.register(registry));
+		this.missed = new Series(MultiGauge.builder("roster.tasks.missed")
+			.description(
+					"1 if a scheduled task has missed an occurrence, and has not succeeded for one period plus a minute")
 			.register(registry));
 		this.thread.repeat(this::update, Duration.ofSeconds(2));
 	}
 
 	private void update() {
-		long revision = this.tasks.storedRevision();
-		if (revision == this.shownRevision) {
+		List<Long> revision = this.tasks.storedRevision();
+		if (revision.equals(this.shownRevision)) {
 			return;
 		}
 		Map<Tags, Double> successes = new HashMap<>();
 		Map<Tags, Double> failures = new HashMap<>();
-		for (TaskHistory history : this.tasks.storedHistories()) {
-			TaskRun newest = history.newest();
-			Tags tags = Tags.of("application", Objects.requireNonNullElse(newest.run().application(), ""), "task",
-					newest.name(), "id", newest.task());
-			failures.put(tags, (history.failure() != null) ? 1.0 : 0.0);
-			Run success = history.lastSuccess();
+		Map<Tags, Double> misses = new HashMap<>();
+		for (Task task : this.tasks.withResults()) {
+			Tags tags = Tags.of("application", Objects.requireNonNullElse(task.application(), ""), "task", task.name(),
+					"id", task.id());
+			failures.put(tags, (task.failure() != null && task.pause() == null) ? 1.0 : 0.0);
+			misses.put(tags, (task.missed() != null) ? 1.0 : 0.0);
+			Run success = task.lastSuccess();
 			if (success != null) {
 				successes.put(tags, success.end().toEpochMilli() / 1000.0);
 			}
 		}
 		this.lastSuccess.set(successes);
 		this.failed.set(failures);
+		this.missed.set(misses);
 		this.shownRevision = revision;
 	}
 

@@ -23,6 +23,7 @@ import io.roster.locks.Claim;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.Mode;
 import io.roster.locks.OnDeadlock;
+import io.roster.locks.api.LockApiResponse;
 import io.roster.locks.replica.LockOptions;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.tasks.Run.Result;
@@ -46,6 +47,9 @@ class ScheduledTasksTests {
 	private static final String TASK = "Billing.close-1";
 
 	private static final Duration HOUR = Duration.ofHours(1);
+
+	private static final TaskActions.Actor ANN = new TaskActions.Actor("ann", "a reason", (_) -> {
+	});
 
 	private static final int MAX_TASKS = 3;
 
@@ -75,7 +79,7 @@ class ScheduledTasksTests {
 		}
 
 		Task task = this.first.task();
-		assertThat(task.runs()).hasSize(20).allMatch((run) -> run.result() == Result.SKIPPED);
+		assertThat(task.runs()).hasSize(20).last().isEqualTo(task.failure());
 		assertThat(task.lastSuccess()).returns(at(1), Run::start);
 		assertThat(task.failure()).returns(at(3), Run::start);
 		assertThat(this.first.znodes()).hasSize(22);
@@ -146,13 +150,8 @@ class ScheduledTasksTests {
 
 	@Test
 	@Tag("slow")
-	void onlyAHolderThatOwesAResultIsLost() {
+	void onlyALeaseThatOwesAResultIsLost() {
 		Duration ttl = Duration.ofSeconds(1);
-		this.first.locks.acquire(AcquireRequest.exclusive("busy", UUID.randomUUID(), "other", HOUR, Duration.ZERO))
-			.join();
-		this.first.announce(List.of("busy"), ttl, Map.of());
-		this.first.announce(List.of("a-free", "busy"), ttl, Map.of());
-		assertThat(this.first.tasks.list()).isEmpty();
 		this.first.announce(List.of("shedlock"), ttl, Map.of("announced", false));
 		this.first.announce(List.of("invalid"), ttl, Map.of("task", "a/b"));
 		UUID released = this.first.announce(List.of("released"), HOUR, Map.of());
@@ -162,7 +161,7 @@ class ScheduledTasksTests {
 		UUID reported = this.first.announce(List.of("reported"), HOUR, Map.of());
 		this.first.report(with(run("SUCCEEDED", 0), "id", reported));
 		this.first.locks.force("reported", reported, "test").join();
-		await().until(() -> this.first.locks.counts().held() + this.first.locks.counts().waiting() == 1);
+		await().until(() -> this.first.locks.counts().held() + this.first.locks.counts().waiting() == 0);
 
 		// Losses are stored in their order, so this one comes after all others.
 		UUID lost = this.first.announce(List.of("one", "two"), HOUR, Map.of());
@@ -190,20 +189,19 @@ class ScheduledTasksTests {
 		assertThat(task.overdue()).isFalse();
 	}
 
-	@ParameterizedTest
-	@ValueSource(strings = { "Billing.close", "billing:Billing.close" })
-	void aTaskIsOverdueWithoutAClaimOfItsApplication(String claimed) {
+	@Test
+	void aTaskIsOverdueUnlessItsOccurrenceWaitsForTheLock() {
 		Instant due = Instant.now().truncatedTo(ChronoUnit.SECONDS);
 		this.first.report(with(run("SUCCEEDED", 0), "nextDue", due.plus(Duration.ofDays(30))),
 				with(run("SUCCEEDED", 1), "nextDue", due));
 		assertThat(this.first.task()).returns(due, Task::nextDue).returns(false, Task::overdue);
 
 		this.passed = Duration.ofMinutes(2);
-		this.first.claim(claimed, "billing", at(1));
-		this.first.claim(claimed, "shipping", due);
+		this.first.claim("billing:Billing.close", "billing", due);
 		assertThat(this.first.task().overdue()).isTrue();
-
-		this.first.claim(claimed, "billing", due);
+		this.first.occupy("busy");
+		this.first.announce(List.of("busy"), HOUR, Map.of());
+		assertThat(this.first.task().runningSince()).isNull();
 		assertThat(this.first.task().overdue()).isFalse();
 	}
 
@@ -221,7 +219,7 @@ class ScheduledTasksTests {
 	private List<String> tasksAfterDays(int days) {
 		this.passed = Duration.ofDays(days);
 		this.first.tasks.deleteExpired();
-		return this.first.tasks.list().stream().map(Task::id).toList();
+		return this.first.tasks.list(null).stream().map(Task::id).toList();
 	}
 
 	@Test
@@ -248,9 +246,9 @@ class ScheduledTasksTests {
 
 		this.first.report(run("FAILED", 3));
 
-		assertThat(this.first.tasks.list()).map(Task::id).containsExactlyInAnyOrder(TASK, "nightly", "order-1");
+		assertThat(this.first.tasks.list(null)).map(Task::id).containsExactlyInAnyOrder(TASK, "nightly", "order-1");
 		assertThat(this.first.tasks.limitUsage().getFirst().used()).isOne();
-		assertThat(this.first.tasks.storedHistories()).map((history) -> history.newest().task()).containsExactly(TASK);
+		assertThat(this.first.tasks.withResults()).map(Task::id).containsExactly(TASK);
 	}
 
 	@Test
@@ -275,12 +273,13 @@ class ScheduledTasksTests {
 		String path = "/roster/tasks/" + TASK + (hasChild ? "/stray/child" : "/stray");
 		this.first.coordination.client().create().creatingParentsIfNeeded().forPath(path, new byte[] { '{' });
 		await().until(() -> this.first.tasks.limitUsage().getFirst().used() == 1);
-		assertThat(this.first.tasks.list()).isEmpty();
+		assertThat(this.first.tasks.list(null)).isEmpty();
 
 		this.first.report(run("SUCCEEDED", 0));
 		assertThat(this.first.task().runs()).hasSize(1);
 
-		assertThat(this.first.tasks.forget(TASK, null, null, null).join()).isEqualTo(ScheduledTasks.Forgetting.DONE);
+		assertThat(this.first.tasks.actions().forget(TASK, null, ANN).join())
+			.isInstanceOf(LockApiResponse.Success.class);
 		assertThat(this.first.coordination.client().getChildren().forPath("/roster/tasks")).isEmpty();
 	}
 
@@ -296,7 +295,7 @@ class ScheduledTasksTests {
 			.withCauseInstanceOf(LocksUnavailableException.class);
 		assertThat(this.first.task().runs()).hasSize(1);
 		Replica late = new Replica();
-		assertThatExceptionOfType(LocksUnavailableException.class).isThrownBy(late.tasks::list);
+		assertThatExceptionOfType(LocksUnavailableException.class).isThrownBy(() -> late.tasks.list(null));
 
 		this.ensemble.start(1, false);
 
@@ -325,7 +324,7 @@ class ScheduledTasksTests {
 
 	private Replica startReplica() {
 		Replica replica = new Replica();
-		await().until(() -> replica.locks.isAvailable() && replica.tasks.list() != null);
+		await().until(() -> replica.locks.isAvailable() && replica.tasks.list(null) != null);
 		return replica;
 	}
 
@@ -366,6 +365,10 @@ class ScheduledTasksTests {
 						Map.of("roster.run", JSON.writeValueAsString(fields)), null, OnDeadlock.WAIT, null, null))
 				.join();
 			return id;
+		}
+
+		void occupy(String lock) {
+			this.locks.acquire(AcquireRequest.exclusive(lock, UUID.randomUUID(), "other", HOUR, Duration.ZERO)).join();
 		}
 
 		void claim(String task, String application, Instant due) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * decimal string; entries are ordered by revision
  * @param at the time of the change, according to the clock of the replica that made it
  * @param change the type of change
- * @param lock the name of the lock
+ * @param lock the name of the lock, or of the task for an action on a task
  * @param node the name of the place's znode; absent for a grant
  * @param lease the id of the lease; absent if the place was not a lease
  * @param owner the owner, if known
@@ -22,11 +22,23 @@ import org.jspecify.annotations.Nullable;
  * @param by the principal of the operator who made the change; absent for grants and
  * expirations, and if no credentials were used
  * @param state whether an operator removed a holder or a waiter; absent for other changes
+ * @param task the id of the scheduled task; absent for the changes of a lock
+ * @param application the application of that task, if known
+ * @param run the id of the run that was requested or stopped
  */
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record AuditRecord(String revision, Instant at, Change change, String lock, @Nullable String node,
 		@Nullable String lease, @Nullable String owner, @Nullable String fencingToken, @Nullable String reason,
-		@Nullable String principal, @Nullable String by, @Nullable LeaseState state) {
+		@Nullable String principal, @Nullable String by, @Nullable LeaseState state, @Nullable String task,
+		@Nullable String application, @Nullable String run) {
+
+	/** Creates the record for a change of a lock. */
+	public static AuditRecord ofLock(String revision, Instant at, Change change, String lock, @Nullable String node,
+			@Nullable String lease, @Nullable String owner, @Nullable String fencingToken, @Nullable String reason,
+			@Nullable String principal, @Nullable String by, @Nullable LeaseState state) {
+		return new AuditRecord(revision, at, change, lock, node, lease, owner, fencingToken, reason, principal, by,
+				state, null, null, null);
+	}
 
 	/**
 	 * Returns a copy of this record with the given revision.
@@ -35,7 +47,8 @@ public record AuditRecord(String revision, Instant at, Change change, String loc
 	 */
 	public AuditRecord at(long zxid) {
 		return new AuditRecord(Long.toString(zxid), this.at, this.change, this.lock, this.node, this.lease, this.owner,
-				this.fencingToken, this.reason, this.principal, this.by, this.state);
+				this.fencingToken, this.reason, this.principal, this.by, this.state, this.task, this.application,
+				this.run);
 	}
 
 	/**
@@ -61,7 +74,22 @@ public record AuditRecord(String revision, Instant at, Change change, String loc
 		/**
 		 * An operator removed a place with immediate effect.
 		 */
-		FORCED
+		FORCED,
+
+		/** An operator asked for a run of a task. */
+		TASK_RUN,
+
+		/** An operator paused a task. */
+		TASK_PAUSE,
+
+		/** An operator resumed a task. */
+		TASK_RESUME,
+
+		/** An operator stopped a run of a task. */
+		TASK_STOP,
+
+		/** An operator deleted the runs of a task. */
+		TASK_FORGET
 
 	}
 

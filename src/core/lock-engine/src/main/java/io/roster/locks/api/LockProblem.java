@@ -82,6 +82,22 @@ public enum LockProblem {
 			"These recipes ignore Roster's leases. Move all clients of the lock to Roster or to InterProcessMutex. "
 					+ "Delete the znode if it remains afterwards."),
 
+	/** The lease announces a scheduled run of a task that is paused. */
+	TASK_PAUSED(409, "The task is paused", "Skip this occurrence. An operator can resume the task."),
+
+	/** No instance has accepted the request for a run. */
+	TASK_NOT_STARTED(409, "The task was not started", "The request has ended, and will not run later."),
+
+	/** Another request for a run of the task waits for an instance. */
+	TASK_ALREADY_REQUESTED(409, "A run of the task has already been requested",
+			"Wait for that request, which ends within 30 seconds."),
+
+	/** The request for a run has expired, or another instance has accepted it. */
+	TASK_REQUEST_GONE(409, "The request for the run is gone", "Do not run the task."),
+
+	/** The task that an operator wants to stop has no such run. */
+	TASK_NOT_RUNNING(409, "The task is not running", "Nothing was changed."),
+
 	/**
 	 * The waiter that an operator wants to remove has got the lock.
 	 */

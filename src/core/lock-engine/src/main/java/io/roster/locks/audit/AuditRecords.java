@@ -15,6 +15,7 @@ import io.roster.locks.AuditRecord;
 import io.roster.locks.LockEvent;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.store.StoreRequest.Change;
+import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -67,8 +68,13 @@ public final class AuditRecords implements AutoCloseable {
 	 * missing, this method also sends a request to create it.
 	 */
 	public Change.CreateRecord toChange(LockEvent event) {
-		AuditRecord record = AuditTrail.toRecord(event, this.clock.instant());
-		return new Change.CreateRecord(this.journal.append("record-", JSON.writeValueAsBytes(record)));
+		AuditRecord record = Objects.requireNonNull(AuditTrail.toRecord(event, this.clock.instant()));
+		return new Change.CreateRecord(toOp(record));
+	}
+
+	/** Creates the operation that writes a record, like {@link #toChange}. */
+	public Op toOp(AuditRecord record) {
+		return this.journal.append("record-", JSON.writeValueAsBytes(record));
 	}
 
 	/**

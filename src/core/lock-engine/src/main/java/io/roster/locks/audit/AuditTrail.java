@@ -96,6 +96,11 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 				}
 			}
 		}
+		log(record);
+	}
+
+	/** Queues the line of a record, unless the audit log is disabled. */
+	public void log(AuditRecord record) {
 		if (audit.isInfoEnabled()) {
 			if (!this.logQueue.offer(record)) {
 				this.droppedLines.incrementAndGet();
@@ -121,11 +126,11 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 	 */
 	static @Nullable AuditRecord toRecord(LockEvent event, Instant at) {
 		return switch (event) {
-			case LockEvent.Granted granted -> new AuditRecord(Long.toString(granted.revision()), at,
+			case LockEvent.Granted granted -> AuditRecord.ofLock(Long.toString(granted.revision()), at,
 					AuditRecord.Change.GRANTED, granted.lease().lock(), null, granted.lease().lease(),
 					granted.lease().owner(), granted.lease().fencingToken(), null, granted.principal(), null, null);
 			case LockEvent.Revoked revoked ->
-				new AuditRecord("0", at, AuditRecord.Change.REVOKED, revoked.lock(), revoked.node(), revoked.lease(),
+				AuditRecord.ofLock("0", at, AuditRecord.Change.REVOKED, revoked.lock(), revoked.node(), revoked.lease(),
 						revoked.owner(), null, revoked.reason(), revoked.principal(), revoked.by(), null);
 			case LockEvent.Ended ended -> toEndRecord(ended, at);
 			case LockEvent.Answered _, LockEvent.RenewalRefused _ -> null;
@@ -142,8 +147,8 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 			change = AuditRecord.Change.FORCED;
 			state = (ended.held() != null) ? LeaseState.HELD : LeaseState.WAITING;
 		}
-		return new AuditRecord(Long.toString(ended.revision()), at, change, ended.lock(), ended.node(), ended.lease(),
-				ended.owner(), null, ended.reason(), ended.principal(), ended.by(), state);
+		return AuditRecord.ofLock(Long.toString(ended.revision()), at, change, ended.lock(), ended.node(),
+				ended.lease(), ended.owner(), null, ended.reason(), ended.principal(), ended.by(), state);
 	}
 
 	private void write(AuditRecord record) {
@@ -154,6 +159,9 @@ public final class AuditTrail implements Consumer<LockEvent>, AutoCloseable {
 		boolean granted = record.change() == AuditRecord.Change.GRANTED;
 		Map<String, @Nullable String> values = new LinkedHashMap<>();
 		values.put("lock", record.lock());
+		values.put("task", record.task());
+		values.put("application", record.application());
+		values.put("run", record.run());
 		values.put("lease", record.lease());
 		values.put("owner", record.owner());
 		values.put("principal", record.principal());

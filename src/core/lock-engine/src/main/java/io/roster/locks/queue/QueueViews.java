@@ -118,27 +118,15 @@ public final class QueueViews {
 	}
 
 	/**
-	 * Returns the summaries of the locks that store the claims of scheduled tasks.
-	 */
-	public List<LockSummary> claimedTasks() {
-		return this.queues.locks()
-			.values()
-			.stream()
-			.filter((queue) -> queue.task() != null)
-			.map((queue) -> summarize(queue, null))
-			.toList();
-	}
-
-	/**
-	 * Returns the holders that announce the run of a task. A lease of several locks is
-	 * returned once, and only if it holds all of them.
+	 * Returns the holders and waiters that announce the run of a task. A lease of several
+	 * locks is returned once.
 	 */
 	public List<RunLease> runLeases() {
 		List<RunLease> runs = new ArrayList<>();
 		for (LockQueue queue : this.queues.locks().values()) {
-			for (QueueNode holder : queue.holderNodes()) {
-				RunLease run = this.queues.runLease(holder, this.now);
-				if (run != null && holder.lock().equals(Collections.min(holder.locks()))) {
+			for (QueueNode node : queue.line().values()) {
+				RunLease run = this.queues.runLease(node, this.now);
+				if (run != null && node.lock().equals(Collections.min(node.locks()))) {
 					runs.add(run);
 				}
 			}

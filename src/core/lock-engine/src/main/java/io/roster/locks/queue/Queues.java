@@ -3,6 +3,7 @@ package io.roster.locks.queue;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 
 import io.roster.locks.LockCounts;
 import io.roster.locks.RunLease;
@@ -160,26 +161,30 @@ public record Queues(String root, long revision, TreePMap<String, LockQueue> loc
 	 * Returns the run of a task that the lease of a node announces.
 	 * @param node any node of the lease
 	 * @param now the time of the replica's ticker
-	 * @return the run, or {@code null} if there is none, if the lease does not hold all
-	 * of its locks, or if the client has scheduled its end, which it does after the run
+	 * @return the run, or {@code null} if there is none, or if the client has scheduled
+	 * the end of the lease, which it does after the run
 	 */
 	public @Nullable RunLease runLease(QueueNode node, long now) {
 		LeaseData data = node.data();
 		String announcement = (data != null) ? data.metadata().get(RunLease.METADATA_KEY) : null;
-		if (announcement == null) {
+		UUID lease = node.lease();
+		if (data == null || announcement == null || lease == null || data.ends()) {
 			return null;
 		}
 		long heldNanos = Long.MAX_VALUE;
+		boolean holds = true;
 		for (String lock : node.locks()) {
 			QueueNode holder = findHolder(lock, node);
-			Long heldSince = (holder != null && !isEnding(holder)) ? holder.heldSince() : null;
-			if (heldSince == null) {
+			if (holder != null && isEnding(holder)) {
 				return null;
 			}
-			heldNanos = Math.min(heldNanos, now - heldSince);
+			Long heldSince = (holder != null) ? holder.heldSince() : null;
+			holds &= heldSince != null;
+			heldNanos = Math.min(heldNanos, (heldSince != null) ? now - heldSince : 0);
 		}
-		long waitedNanos = Math.max(0, now - node.firstSeenAt() - heldNanos);
-		return new RunLease(announcement, node.owner(), Duration.ofNanos(waitedNanos), Duration.ofNanos(heldNanos));
+		Duration waited = Duration.ofNanos(Math.max(0, now - node.firstSeenAt() - heldNanos));
+		return new RunLease(node.lock(), lease, announcement, node.owner(), data.ttl(), data.revoked() != null, waited,
+				holds ? Duration.ofNanos(heldNanos) : null);
 	}
 
 	private static boolean isEnding(QueueNode node) {

@@ -33,7 +33,6 @@ import io.roster.locks.LockEvent;
 import io.roster.locks.LockKind;
 import io.roster.locks.LockList;
 import io.roster.locks.LockNames;
-import io.roster.locks.LockSummary;
 import io.roster.locks.LockView;
 import io.roster.locks.Locks;
 import io.roster.locks.LocksUnavailableException;
@@ -53,6 +52,7 @@ import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.store.LockStore;
 import io.roster.locks.watch.Watcher;
+import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -411,6 +411,26 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
+	 * Returns the operation that adds an action on a scheduled task to the audit trail.
+	 * Commit it together with the action, and then call {@link #audited}.
+	 * @param record the record, whose revision is ignored
+	 * @return the operation
+	 */
+	public Op toAuditOp(AuditRecord record) {
+		return this.records.toOp(record);
+	}
+
+	/**
+	 * Logs a record of {@link #toAuditOp} that has been stored, and trims the audit
+	 * trail.
+	 * @param record the record
+	 */
+	public void audited(AuditRecord record) {
+		this.trail.log(record);
+		this.records.trim();
+	}
+
+	/**
 	 * Adds a listener for the actions of this replica, such as grants, releases and
 	 * expiries.
 	 * @param listener the listener, which is called on the threads that serve the locks
@@ -518,7 +538,7 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Returns the held leases under which scheduled tasks run. Does not read from
+	 * Returns the held and waiting leases that announce runs of tasks. Does not read from
 	 * ZooKeeper, so a lease of another replica appears after half a second.
 	 * @return the leases
 	 * @throws LocksUnavailableException if this replica has never been in sync
@@ -526,17 +546,6 @@ public final class ZooKeeperLocks implements Locks {
 	public List<RunLease> runLeases() {
 		requireLoaded();
 		return this.replica.views().runLeases();
-	}
-
-	/**
-	 * Returns the locks that store the claims of scheduled tasks. Does not read from
-	 * ZooKeeper.
-	 * @return the locks, each with its task
-	 * @throws LocksUnavailableException if this replica has never been in sync
-	 */
-	public List<LockSummary> claimedTasks() {
-		requireLoaded();
-		return this.replica.views().claimedTasks();
 	}
 
 	private void requireLoaded() {

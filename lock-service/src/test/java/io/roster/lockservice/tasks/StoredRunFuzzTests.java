@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
@@ -13,7 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /** A znode or an announcement is a run that can be stored and shown, or is ignored. */
-class TaskRunFuzzTests {
+class StoredRunFuzzTests {
 
 	private static final String ID = "9d3d7c11-7d0c-4a53-9c0e-6a2f6f1f3f12";
 
@@ -32,12 +33,13 @@ class TaskRunFuzzTests {
 	@FuzzTest
 	void isARunOrIsIgnored(byte[] data) {
 		Instant now = Instant.now();
-		RunLease lease = new RunLease(new String(data, StandardCharsets.UTF_8), "owner", Duration.ZERO, Duration.ZERO);
-		Stream.concat(TaskRun.parse("task", ID, data).stream(), Announcement.lost(lease, now).stream())
+		RunLease lease = new RunLease("lock", new UUID(0, 1), new String(data, StandardCharsets.UTF_8), "owner",
+				Duration.ZERO, false, Duration.ZERO, Duration.ZERO);
+		Stream.concat(StoredRun.parse("task", ID, data).stream(), Announcement.lost(lease, false, now).stream())
 			.forEach((run) -> {
 				assertThat(run.bytes()).hasSizeLessThan(5000);
-				assertThat(TaskRun.parse(run.task(), run.run().id(), run.bytes())).contains(run);
-				assertThat(new TaskHistory(List.of(run)).toTask(List.of(), now).lastRun()).isEqualTo(run.run());
+				assertThat(StoredRun.parse(run.task(), run.run().id(), run.bytes())).contains(run);
+				assertThat(new TaskHistory(List.of(run)).listedRuns()).containsExactly(run.run());
 			});
 	}
 

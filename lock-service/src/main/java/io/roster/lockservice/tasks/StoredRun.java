@@ -21,7 +21,7 @@ import tools.jackson.databind.node.ObjectNode;
  * instance, or the same one after a restart, may run the task as late as that
  * @param run the run
  */
-record TaskRun(String task, String name, @Nullable Instant nextDue, @Nullable Instant nextDueBy, Run run) {
+record StoredRun(String task, String name, @Nullable Instant nextDue, @Nullable Instant nextDueBy, Run run) {
 
 	/** By default, Jackson ignores the fields that a later version adds. */
 	private static final JsonMapper JSON = JsonMapper.shared();
@@ -32,7 +32,7 @@ record TaskRun(String task, String name, @Nullable Instant nextDue, @Nullable In
 	 * Parses the data of a znode, whose path has the ids of the task and the run.
 	 * @return the run, or empty if the data is none
 	 */
-	static Optional<TaskRun> parse(String task, String id, byte @Nullable [] data) {
+	static Optional<StoredRun> parse(String task, String id, byte @Nullable [] data) {
 		try {
 			if (data != null && JSON.readTree(data) instanceof ObjectNode fields) {
 				return Optional.of(JSON.treeToValue(fields.put("task", task).put("id", id), RunReport.class).check());
@@ -60,12 +60,12 @@ record TaskRun(String task, String name, @Nullable Instant nextDue, @Nullable In
 	 * Moves a start in the future to the present. Otherwise the run of an instance with a
 	 * wrong clock would stay the newest, and its success would hide later failures.
 	 */
-	TaskRun notAfter(Instant now) {
+	StoredRun notAfter(Instant now) {
 		return this.run.start().isAfter(now.plus(CLOCK_TOLERANCE)) ? startedAt(now) : this;
 	}
 
-	TaskRun startedAt(Instant time) {
-		return new TaskRun(this.task, this.name, this.nextDue, this.nextDueBy,
+	StoredRun startedAt(Instant time) {
+		return new StoredRun(this.task, this.name, this.nextDue, this.nextDueBy,
 				this.run.startedAt(time.truncatedTo(ChronoUnit.MILLIS)));
 	}
 
@@ -73,7 +73,7 @@ record TaskRun(String task, String name, @Nullable Instant nextDue, @Nullable In
 	 * Returns whether this run replaces a stored one with the same id. Only a loss is
 	 * replaced, by a report that knows the end of the run.
 	 */
-	boolean replaces(TaskRun stored) {
+	boolean replaces(StoredRun stored) {
 		if (stored.run.result() != Run.Result.LOST) {
 			return false;
 		}
