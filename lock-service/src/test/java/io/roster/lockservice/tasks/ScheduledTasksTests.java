@@ -165,7 +165,7 @@ class ScheduledTasksTests {
 
 		// Losses are stored in their order, so this one comes after all others.
 		UUID lost = this.first.announce(List.of("one", "two"), HOUR, Map.of());
-		assertThat(this.first.task().lastRun().result()).isEqualTo(Result.RUNNING);
+		assertThat(this.first.task().lastRun()).returns(Result.RUNNING, Run::result);
 		this.first.locks.force("two", lost, "test").join();
 
 		await().until(() -> this.first.task().failure() != null && this.first.task().runningSince() == null);
@@ -184,7 +184,7 @@ class ScheduledTasksTests {
 		await().untilAsserted(() -> assertThat(restarted.task().runningSince()).isNotNull());
 		Task task = restarted.task();
 		assertThat(task.runningSince()).isBetween(at(0), at(1));
-		assertThat(task.lastRun().result()).isEqualTo(Result.SKIPPED);
+		assertThat(task.lastRun()).returns(Result.SKIPPED, Run::result);
 		assertThat(task.runs()).hasSize(20).last().returns(Result.RUNNING, Run::result);
 		assertThat(task.overdue()).isFalse();
 	}
@@ -264,7 +264,11 @@ class ScheduledTasksTests {
 	void longTextsAreCutAndLoseTheirControlCharacters() {
 		this.first.report(with(run("FAILED", 0), "owner", "a\n" + "界".repeat(3000)));
 
-		assertThat(this.first.task().lastRun().owner()).hasSize(200).startsWith("a\uFFFD界").endsWith("…");
+		assertThat(this.first.task().lastRun()).extracting(Run::owner)
+			.asString()
+			.hasSize(200)
+			.startsWith("a\uFFFD界")
+			.endsWith("…");
 	}
 
 	@ParameterizedTest
