@@ -25,7 +25,8 @@ import org.springframework.test.context.TestPropertySource;
  * The embedded servers replace the addresses, the SSL bundles and the token in
  * configuration files. They are used even if a profile switches Roster off, but ZooKeeper
  * stays off beside a {@code @MockitoBean} of {@code CuratorFramework}. Properties that
- * the test itself sets take precedence.
+ * the test itself sets take precedence. An application without a name is called
+ * {@code application}.
  * <p>
  * To start a second application that discovers the application under test, copy the
  * {@code spring.cloud.zookeeper.connect-string} property from the environment of the

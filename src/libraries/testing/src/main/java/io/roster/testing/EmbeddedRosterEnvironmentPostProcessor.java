@@ -11,6 +11,7 @@ import org.springframework.boot.EnvironmentPostProcessor;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.boot.context.config.ConfigDataEnvironmentPostProcessor;
+import org.springframework.boot.env.DefaultPropertiesPropertySource;
 import org.springframework.context.aot.AbstractAotProcessor;
 import org.springframework.core.annotation.Order;
 import org.springframework.core.env.ConfigurableEnvironment;
@@ -33,6 +34,8 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 
 	private static final String TEST_PROPERTIES = TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME;
 
+	private static final String APPLICATION_NAME = "spring.application.name";
+
 	private final ConfigurableBootstrapContext bootstrap;
 
 	EmbeddedRosterEnvironmentPostProcessor(ConfigurableBootstrapContext bootstrap) {
@@ -47,6 +50,12 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 		}
 		ReplacedSettings settings = new ReplacedSettings(environment);
 		sources.addAfter(TEST_PROPERTIES, settings);
+		application.addInitializers((context) -> {
+			// The defaults of Spring Cloud's bootstrap context would hide the real name.
+			if (!sources.contains("bootstrap")) {
+				addDefaultName(context.getEnvironment());
+			}
+		});
 		// Start nothing during AOT processing: the threads of the ZooKeeper server would
 		// keep the build process alive.
 		if (Boolean.getBoolean(AbstractAotProcessor.AOT_PROCESSING)) {
@@ -60,6 +69,17 @@ final class EmbeddedRosterEnvironmentPostProcessor implements EnvironmentPostPro
 			this.bootstrap.registerIfAbsent(EnsembleProvider.class,
 					(_) -> new FixedEnsembleProvider(environment.getRequiredProperty(ReplacedSettings.CONNECT_STRING),
 							false));
+		}
+	}
+
+	/**
+	 * A configuration file in the test's resources hides the application's own. The
+	 * default is the name that Spring Cloud assumes when it imports the configuration.
+	 */
+	private static void addDefaultName(ConfigurableEnvironment environment) {
+		if (!environment.containsProperty(APPLICATION_NAME)) {
+			DefaultPropertiesPropertySource.addOrMerge(Map.of(APPLICATION_NAME, "application"),
+					environment.getPropertySources());
 		}
 	}
 

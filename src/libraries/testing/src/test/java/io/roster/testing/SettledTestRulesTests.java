@@ -7,14 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 import io.roster.discovery.registration.Registration;
+import io.roster.ensemble.FreePorts;
 import io.roster.locks.client.LockClient;
+import io.roster.locks.spring.WithLock;
 import org.apache.curator.framework.CuratorFramework;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,13 +27,20 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.springframework.beans.BeanUtils;
 import org.springframework.boot.test.context.SpringBootTest;
 import org.springframework.boot.test.context.SpringBootTest.WebEnvironment;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.discovery.DiscoveryClient;
 import org.springframework.cloud.client.loadbalancer.LoadBalancerClient;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Import;
+import org.springframework.scheduling.annotation.EnableScheduling;
+import org.springframework.scheduling.annotation.Scheduled;
+import org.springframework.test.annotation.DirtiesContext;
 import org.springframework.test.context.ActiveProfiles;
+import org.springframework.test.context.DynamicPropertyRegistry;
+import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.bean.override.mockito.MockitoBean;
@@ -138,6 +149,43 @@ class SettledTestRulesTests {
 		});
 	}
 
+	static Stream<Arguments> standby() {
+		return Stream.of(arguments(Plain.class, true, false), arguments(PlainWithTask.class, true, true),
+				arguments(PlainWithElection.class, true, true), arguments(LeadingInTests.class, false, false),
+				arguments(AddressInProperties.class, false, false), arguments(AddressInFile.class, false, false),
+				arguments(DynamicAddress.class, false, false), arguments(Unnamed.class, false, false));
+	}
+
+	@ParameterizedTest
+	@MethodSource
+	@ExtendWith(OutputCaptureExtension.class)
+	void standby(Class<?> testClass, boolean standsBy, boolean isLogged, CapturedOutput log) throws Exception {
+		runTest(testClass, (context) -> {
+			assertThat(context.getBean(LockClient.class).isStandingBy()).isEqualTo(standsBy);
+			assertThat(log.getAll().contains("lead-in-tests=true")).isEqualTo(isLogged);
+		});
+	}
+
+	@Test
+	void aTestThatStandsByRunsOnlyDirectCallsOfATask() throws Exception {
+		runTest(Unnamed.class, (embedded) -> {
+			StandingBy.url = embedded.getEnvironment().getRequiredProperty("roster.locks.client.urls");
+			assertThatNoException().isThrownBy(() -> runTest(StandingBy.class, (context) -> {
+				Tasks tasks = context.getBean(Tasks.class);
+				await().atMost(Duration.ofSeconds(60)).until(() -> tasks.ticks().get() > 3);
+				assertThat(tasks.runs()).hasValue(0);
+				tasks.run();
+				assertThat(tasks.runs()).hasValue(1);
+			}));
+		});
+	}
+
+	@Test
+	void anEmbeddedApplicationWithoutANameRunsItsTasks() throws Exception {
+		runTest(Unnamed.class, (context) -> await().atMost(Duration.ofSeconds(60))
+			.until(() -> context.getBean(Tasks.class).runs().get() > 0));
+	}
+
 	private static void runTest(Class<?> testClass, Consumer<ApplicationContext> body) throws Exception {
 		Object test = BeanUtils.instantiateClass(testClass);
 		Method method = testClass.getMethod("toString");
@@ -168,6 +216,103 @@ class SettledTestRulesTests {
 
 	@TestPropertySource(properties = "roster.test.restore-stubs=false")
 	static class WithoutRestoring extends SwitchedOff {
+
+	}
+
+	@SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "spring.config.name=staging")
+	@DirtiesContext
+	static class Plain {
+
+		@DynamicPropertySource
+		static void addressOfStaging(DynamicPropertyRegistry properties) {
+			String url = "http://127.0.0.1:" + FreePorts.next();
+			properties.add("staging.url", () -> url);
+		}
+
+	}
+
+	@Import(Tasks.class)
+	static class PlainWithTask extends Plain {
+
+	}
+
+	@TestPropertySource(properties = "roster.locks.leader-election.locks=boss")
+	static class PlainWithElection extends Plain {
+
+	}
+
+	@TestPropertySource(properties = "roster.locks.client.lead-in-tests=true")
+	static class LeadingInTests extends Plain {
+
+	}
+
+	@TestPropertySource(properties = "roster.locks.client.urls=${staging.url}")
+	static class AddressInProperties extends Plain {
+
+	}
+
+	@TestPropertySource("classpath:own-address.properties")
+	static class AddressInFile extends Plain {
+
+	}
+
+	static class DynamicAddress extends Plain {
+
+		@DynamicPropertySource
+		static void address(DynamicPropertyRegistry properties) {
+			properties.add("roster.locks.client.urls", () -> "${staging.url}");
+		}
+
+	}
+
+	@SpringBootTest(webEnvironment = WebEnvironment.NONE, properties = "spring.config.name=staging")
+	@Import(Tasks.class)
+	@DirtiesContext
+	static class StandingBy {
+
+		static volatile String url = "";
+
+		@DynamicPropertySource
+		static void addressOfStaging(DynamicPropertyRegistry properties) {
+			properties.add("staging.url", () -> url);
+		}
+
+	}
+
+	@SpringBootTest(webEnvironment = WebEnvironment.NONE,
+			properties = { "spring.config.name=missing", "spring.config.import=optional:zookeeper:" })
+	@EmbeddedRoster
+	@Import(Tasks.class)
+	@DirtiesContext
+	static class Unnamed {
+
+	}
+
+	@EnableScheduling
+	static class Tasks {
+
+		private final AtomicInteger ticks = new AtomicInteger();
+
+		private final AtomicInteger runs = new AtomicInteger();
+
+		@Scheduled(fixedDelay = 100)
+		void tick() {
+			this.ticks.incrementAndGet();
+		}
+
+		@Scheduled(fixedDelay = 100)
+		@WithLock("${spring.application.name}-task")
+		void run() {
+			this.runs.incrementAndGet();
+		}
+
+		AtomicInteger ticks() {
+			return this.ticks;
+		}
+
+		AtomicInteger runs() {
+			return this.runs;
+		}
 
 	}
 
