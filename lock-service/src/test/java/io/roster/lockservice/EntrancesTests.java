@@ -15,6 +15,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
+import ch.qos.logback.classic.Level;
+import ch.qos.logback.classic.Logger;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Timer;
 import io.roster.ensemble.LocalEnsemble;
@@ -35,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
@@ -96,16 +99,21 @@ class EntrancesTests {
 		Replica replica = Replica.start(ensemble.connectString(),
 				Stream
 					.of(TestKey.properties(billing, shipping, viewer, operator), issuer.properties(), more,
-							new String[] { "roster.access.max-body-size=" + BODY_LIMIT + "B",
-									"logging.level.io.roster.audit.routine=debug" })
+							new String[] { "roster.access.max-body-size=" + BODY_LIMIT + "B" })
 					.flatMap(Stream::of)
 					.toArray(String[]::new));
 		await().atMost(BOUND).until(replica.bean(ZooKeeperLocks.class)::isAvailable);
+		routineLogger().setLevel(Level.DEBUG);
 		return replica;
+	}
+
+	private static Logger routineLogger() {
+		return (Logger) LoggerFactory.getLogger("io.roster.audit.routine");
 	}
 
 	@AfterAll
 	static void stop() {
+		routineLogger().setLevel(null);
 		tls.close();
 		plain.close();
 		issuer.close();
