@@ -1,5 +1,6 @@
 package io.roster.locks.spring;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -14,6 +15,7 @@ import io.roster.locks.spring.withlock.WithLockUsage;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.context.properties.bind.Binder;
 import org.springframework.context.ApplicationListener;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.SmartLifecycle;
@@ -31,7 +33,9 @@ import org.springframework.context.event.ContextClosedEvent;
  * order in which Spring would destroy them.
  * <p>
  * Other executors interrupt or abandon their tasks. So the last lifecycle phase waits for
- * running {@link WithLock} methods, while the beans that they use still exist.
+ * running {@link WithLock} methods, while the beans that they use still exist. A
+ * scheduled task may take until Spring's shutdown timeout has passed since the start of
+ * the shutdown.
  */
 final class LockClientStopOrder implements SmartLifecycle {
 
@@ -43,6 +47,11 @@ final class LockClientStopOrder implements SmartLifecycle {
 
 	private static final String CALLS_BEAN = "rosterWithLockCalls";
 
+	private static final String TIMEOUT_PROPERTY = "spring.lifecycle.timeout-per-shutdown-phase";
+
+	/** Spring Boot's default for {@link #TIMEOUT_PROPERTY}. */
+	private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+
 	private final ConfigurableApplicationContext context;
 
 	private final ConfigurableListableBeanFactory beans;
@@ -50,6 +59,8 @@ final class LockClientStopOrder implements SmartLifecycle {
 	private final WithLockUsage usage;
 
 	private volatile @Nullable RunningCalls callsToAwait;
+
+	private volatile long closingSinceNanos;
 
 	LockClientStopOrder(ConfigurableApplicationContext context, WithLockUsage usage) {
 		this.context = context;
@@ -76,6 +87,7 @@ final class LockClientStopOrder implements SmartLifecycle {
 		if (!event.getApplicationContext().equals(this.context) || !usesLocks()) {
 			return;
 		}
+		this.closingSinceNanos = System.nanoTime();
 		// Create the bean now: a queued task may make the first locked call at a time
 		// when Spring no longer creates beans.
 		this.callsToAwait = this.beans.getBean(CALLS_BEAN, RunningCalls.class);
@@ -103,8 +115,13 @@ final class LockClientStopOrder implements SmartLifecycle {
 		RunningCalls calls = this.callsToAwait;
 		this.callsToAwait = null;
 		if (calls != null) {
+			calls.awaitTasks(shutdownTimeout().minusNanos(System.nanoTime() - this.closingSinceNanos));
 			calls.awaitBeforeDestruction();
 		}
+	}
+
+	private Duration shutdownTimeout() {
+		return Binder.get(this.context.getEnvironment()).bind(TIMEOUT_PROPERTY, Duration.class).orElse(DEFAULT_TIMEOUT);
 	}
 
 	@Override

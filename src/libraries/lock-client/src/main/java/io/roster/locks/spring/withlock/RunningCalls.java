@@ -9,7 +9,9 @@ import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 
+import io.roster.locks.RunLease;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.thread.DaemonThreads;
 import io.roster.locks.client.thread.Timeouts;
@@ -60,19 +62,30 @@ public final class RunningCalls implements AutoCloseable {
 	}
 
 	/**
+	 * Waits for the runs of scheduled tasks, which nobody repeats. Spring does this only
+	 * for a scheduler with platform threads.
+	 */
+	public void awaitTasks(Duration limit) {
+		awaitReleases(limit, this.heldLocks.stream().filter(RunningCalls::belongsToRun));
+	}
+
+	private static boolean belongsToRun(CountedLock countedLock) {
+		return countedLock.options.metadata().containsKey(RunLease.METADATA_KEY);
+	}
+
+	/**
 	 * Waits up to five of the shutdown's ten seconds for the tracked locks to be
 	 * released. The rest remains for work that ends only when it is interrupted, or when
 	 * a bean is destroyed.
 	 */
 	public void awaitBeforeDestruction() {
 		long start = this.ticker.getAsLong();
-		awaitReleases(this.timeout.dividedBy(2));
+		awaitReleases(this.timeout.dividedBy(2), this.heldLocks.stream());
 		this.waitedNanos = this.ticker.getAsLong() - start;
 	}
 
-	private void awaitReleases(Duration limit) {
-		CompletableFuture<?>[] releases = this.heldLocks.stream()
-			.map((countedLock) -> countedLock.ended)
+	private static void awaitReleases(Duration limit, Stream<CountedLock> locks) {
+		CompletableFuture<?>[] releases = locks.map((countedLock) -> countedLock.ended)
 			.toArray(CompletableFuture<?>[]::new);
 		Timeouts.completeAfter(limit, CompletableFuture.allOf(releases), null).join();
 	}
@@ -84,7 +97,7 @@ public final class RunningCalls implements AutoCloseable {
 	 */
 	@Override
 	public void close() {
-		awaitReleases(this.timeout.minusNanos(this.waitedNanos));
+		awaitReleases(this.timeout.minusNanos(this.waitedNanos), this.heldLocks.stream());
 		// The wait can end before the callback that removes a released lock has run.
 		this.heldLocks.removeIf((countedLock) -> countedLock.ended.isDone());
 		for (CountedLock countedLock : this.heldLocks) {
