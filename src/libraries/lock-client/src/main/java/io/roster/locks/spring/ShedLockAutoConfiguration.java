@@ -16,6 +16,7 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
 import org.springframework.context.annotation.Bean;
 import org.springframework.core.Ordered;
+import org.springframework.core.env.Environment;
 
 /**
  * {@link AutoConfiguration Auto-configuration} for a ShedLock {@link LockProvider} backed
@@ -41,8 +42,8 @@ public final class ShedLockAutoConfiguration {
 	}
 
 	@Bean
-	ShedLockNameCheck rosterShedLockNameCheck(ConfigurableListableBeanFactory beans) {
-		return new ShedLockNameCheck(beans);
+	ShedLockNameCheck rosterShedLockNameCheck(ConfigurableListableBeanFactory beans, Environment environment) {
+		return new ShedLockNameCheck(beans, environment);
 	}
 
 	@Bean
