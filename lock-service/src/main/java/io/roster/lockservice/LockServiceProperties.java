@@ -4,6 +4,7 @@ import java.time.Duration;
 
 import io.roster.locks.replica.LockLimits;
 import io.roster.locks.replica.LockOptions;
+
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.bind.DefaultValue;
 
@@ -28,8 +29,8 @@ import org.springframework.boot.context.properties.bind.DefaultValue;
  * @param maxLocks the maximum number of locks. One principal may use three quarters of
  * them. Fewer are possible if their names have more than 900 KB together. Requests for
  * further locks are rejected with status 429
- * @param maxTasks the maximum number of scheduled tasks whose runs are stored, from 1 to
- * 4000. Further tasks run, but are not recorded
+ * @param maxTasks the maximum number of scheduled tasks whose runs are stored or that
+ * instances report, from 1 to 4000. Further tasks run, but are not recorded
  * @param maxNameChars the maximum length of the name of a lock, in characters. At most
  * 200
  * @param maxOwnerChars the maximum length of an owner or a reason, in characters

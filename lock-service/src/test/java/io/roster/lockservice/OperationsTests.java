@@ -142,7 +142,7 @@ class OperationsTests {
 		for (JsonNode path : paths) {
 			for (JsonNode call : path) {
 				assertThat(call.path("responses").propertyNames()).as(call.path("summary").asString())
-					.containsAnyOf("200", "201", "204");
+					.containsAnyOf("200", "201", "202", "204");
 				call.path("responses")
 					.forEachEntry((status, response) -> response.path("content")
 						.forEach((content) -> assertThat(content.has("example") || content.has("examples"))

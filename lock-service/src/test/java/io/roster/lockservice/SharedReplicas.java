@@ -35,6 +35,9 @@ final class SharedReplicas implements AutoCloseable {
 
 	static final TestKey VIEWER = TestKey.make("eve", "viewer");
 
+	/** A client whose key names the application {@code orders}. */
+	static final TestKey ORDERS = TestKey.make("orders", "client");
+
 	static final TestKey OPERATOR = TestKey.make("ann", "operator");
 
 	private final LocalEnsemble ensemble = LocalEnsemble.start(1);
@@ -90,8 +93,9 @@ final class SharedReplicas implements AutoCloseable {
 
 	private String[] credentials() {
 		return Stream
-			.of(TestKey.properties(BILLING, SHIPPING, CROWD, VIEWER, OPERATOR), this.issuer.properties(),
-					new String[] { "roster.locks.max-waits-per-principal=" + MAX_WAITS })
+			.of(TestKey.properties(ORDERS, BILLING, SHIPPING, CROWD, VIEWER, OPERATOR), this.issuer.properties(),
+					new String[] { "roster.locks.max-waits-per-principal=" + MAX_WAITS,
+							"roster.access.api-keys[0].applications=orders" })
 			.flatMap(Stream::of)
 			.toArray(String[]::new);
 	}

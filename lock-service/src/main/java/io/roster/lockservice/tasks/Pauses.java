@@ -60,7 +60,7 @@ final class Pauses {
 
 	/** Ends the pause of a task, and returns whether it had one. Blocks. */
 	boolean resume(Task task, Instant now, Op audit) {
-		State state = new State(task.name(), task.application(), null, now);
+		State state = State.resumed(task.name(), task.application(), now);
 		return this.tree.commit((snapshot, _) -> snapshot.node(path(task.id()))
 			.filter(Pauses::isPaused)
 			.map((node) -> List.of(audit, ZnodeTree.update(node, state)))
@@ -90,6 +90,10 @@ final class Pauses {
 
 		State {
 			Objects.requireNonNull(name);
+		}
+
+		static State resumed(String name, @Nullable String application, Instant at) {
+			return new State(name, application, null, at);
 		}
 
 	}

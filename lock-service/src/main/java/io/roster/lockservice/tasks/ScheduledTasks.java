@@ -142,7 +142,7 @@ public final class ScheduledTasks implements LimitSource, AutoCloseable {
 	/**
 	 * Judges the tasks that are reported to this replica, and tells the others. Blocks.
 	 */
-	void publish() {
+	synchronized void publish() {
 		this.isPublishingQueued.set(false);
 		Instant now = this.clock.instant();
 		try {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
@@ -24,9 +25,11 @@ import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.Mode;
 import io.roster.locks.OnDeadlock;
 import io.roster.locks.api.LockApiResponse;
+import io.roster.locks.api.LockProblem;
 import io.roster.locks.replica.LockOptions;
 import io.roster.locks.replica.ZooKeeperLocks;
 import io.roster.lockservice.tasks.Run.Result;
+import io.roster.lockservice.tasks.Task.Missed.Cause;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionFactory;
 import org.junit.jupiter.api.AfterEach;
@@ -50,6 +53,8 @@ class ScheduledTasksTests {
 
 	private static final TaskActions.Actor ANN = new TaskActions.Actor("ann", "a reason", (_) -> {
 	});
+
+	private static final Duration DAY = Duration.ofDays(1);
 
 	private static final int MAX_TASKS = 3;
 
@@ -307,6 +312,111 @@ class ScheduledTasksTests {
 		await().untilAsserted(() -> assertThat(late.task().runs()).hasSize(2));
 	}
 
+	@Test
+	void theExpiredLeaseOfAWaitingOccurrenceIsALostRun() {
+		this.first.occupy("busy");
+		UUID id = this.first.announce(List.of("a-free", "busy"), Duration.ofSeconds(1), Map.of());
+		await().untilAsserted(() -> assertThat(this.first.task().runs()).singleElement()
+			.returns(id.toString(), Run::id)
+			.returns(Result.LOST, Run::result)
+			.returns(null, Run::reason));
+	}
+
+	@Test
+	void aMissedNightIsSeenByAllReplicasAndSurvivesARestart() {
+		this.first.poll("nightly", DAY);
+		this.passed = DAY.plus(HOUR);
+		this.first.report(with(run("SKIPPED", 0), "start", this.clock.instant()));
+		this.first.close();
+
+		Replica restarted = startReplica();
+		Replica other = startReplica();
+		restarted.poll("nightly", DAY);
+		await().untilAsserted(
+				() -> assertThat(other.task().missed()).extracting(Task.Missed::cause).isEqualTo(Cause.SKIPPED));
+		other.report(with(run("SUCCEEDED", 0), "start", this.clock.instant()));
+		assertThat(other.task().missed()).isNull();
+	}
+
+	@Test
+	void aRepeatedPollWritesNothing() {
+		this.first.poll("nightly", DAY);
+		List<Long> revision = this.first.tasks.storedRevision();
+		this.passed = Duration.ofSeconds(10);
+		this.first.poll("nightly", DAY);
+		assertThat(this.first.tasks.storedRevision()).isEqualTo(revision);
+	}
+
+	@Test
+	void aChangedCronRaisesNothingAndARemovedTaskIsOverdue() {
+		this.first.poll("hourly", HOUR);
+		this.first.report(with(with(run("SUCCEEDED", 0), "start", this.clock.instant()), "nextDue",
+				this.clock.instant().plus(HOUR)));
+		this.passed = Duration.ofMinutes(1);
+		this.first.poll("nightly", DAY);
+		this.passed = HOUR.multipliedBy(3);
+		this.first.poll("nightly", DAY);
+		assertThat(this.first.task()).returns(false, Task::overdue)
+			.returns(null, Task::missed)
+			.returns(true, Task::reported);
+
+		this.passed = DAY.multipliedBy(3);
+		this.first.tasks.publish();
+		assertThat(this.first.task()).returns(true, Task::overdue)
+			.returns(null, Task::missed)
+			.returns(false, Task::reported);
+	}
+
+	@Test
+	void aPauseOutlastsTheRunsAndTheReplica() {
+		this.first.report(run("FAILED", 0));
+		this.first.tasks.actions().pause(TASK, ANN).join();
+		assertThat(tasksAfterDays(41)).containsExactly(TASK);
+		this.first.close();
+
+		Replica restarted = startReplica();
+		assertThat(restarted.task()).returns(null, Task::lastRun).extracting(Task::pause).isNotNull();
+		restarted.tasks.actions().resume(TASK, ANN).join();
+		assertThat(restarted.tasks.list(null)).isEmpty();
+	}
+
+	@Test
+	void exactlyOneInstanceAtAnyReplicaAcceptsARequest() {
+		Replica second = startReplica();
+		this.first.poll("nightly", DAY);
+		CompletableFuture<LockApiResponse> answer = second.tasks.actions().run(TASK, ANN);
+		String run = this.first.awaitOffer();
+		assertThat(problemOf(this.first.tasks.actions().run(TASK, ANN))).isEqualTo(LockProblem.TASK_ALREADY_REQUESTED);
+
+		List<CompletableFuture<Boolean>> races = IntStream.range(0, 6)
+			.mapToObj((i) -> this.replicas.get(i % 2).accept(run, i))
+			.toList();
+		List<Boolean> outcomes = races.stream().map(CompletableFuture::join).toList();
+		assertThat(outcomes).containsOnlyOnce(true);
+		int winner = outcomes.indexOf(true);
+		assertThat(answer.join())
+			.isEqualTo(new LockApiResponse.Success(202, new RunRequests.Accepted(run, "billing-" + winner)));
+		assertThat(this.first.accept(run, winner).join()).isTrue();
+		assertThat(this.first.poll("nightly", DAY)).isEmpty();
+	}
+
+	@Test
+	void aRequestThatNobodyAcceptsNeverRuns() {
+		this.first.poll("nightly", DAY);
+		CompletableFuture<LockApiResponse> answer = this.first.tasks.actions().run(TASK, ANN);
+		String run = this.first.awaitOffer();
+		this.passed = RunRequests.PATIENCE;
+		assertThat(problemOf(answer)).isEqualTo(LockProblem.TASK_NOT_STARTED);
+
+		// Not even a replica whose clock is behind can accept it.
+		this.passed = Duration.ZERO;
+		assertThat(this.first.accept(run, 0).join()).isFalse();
+	}
+
+	private static LockProblem problemOf(CompletableFuture<LockApiResponse> answer) {
+		return ((LockApiResponse.Refusal) answer.orTimeout(1, TimeUnit.MINUTES).join()).problem();
+	}
+
 	private Instant at(int second) {
 		return this.began.plusSeconds(second);
 	}
@@ -369,6 +479,27 @@ class ScheduledTasksTests {
 						Map.of("roster.run", JSON.writeValueAsString(fields)), null, OnDeadlock.WAIT, null, null))
 				.join();
 			return id;
+		}
+
+		List<RunRequests.Offer> poll(String schedule, Duration period) {
+			String nextDue = ScheduledTasksTests.this.clock.instant().plus(period).toString();
+			TaskPoll.Entry task = new TaskPoll.Entry(TASK, "Billing.close", schedule, null, null, nextDue,
+					period.toMillis(), null, null);
+			List<RunRequests.Offer> offers = this.tasks
+				.poll(new TaskPoll(new UUID(0, 0).toString(), null, "billing", false, List.of(task)));
+			this.tasks.publish();
+			return offers;
+		}
+
+		String awaitOffer() {
+			return await().until(() -> poll("nightly", DAY), (offers) -> !offers.isEmpty()).getFirst().run();
+		}
+
+		CompletableFuture<Boolean> accept(String run, int instance) {
+			return this.tasks.requests()
+				.accept(run, new RunRequests.Acceptance(new UUID(0, instance).toString(), "billing-" + instance, TASK),
+						(_) -> {
+						});
 		}
 
 		void occupy(String lock) {

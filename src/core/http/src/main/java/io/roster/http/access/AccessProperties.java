@@ -43,7 +43,8 @@ record AccessProperties(@DefaultValue List<ApiKey> apiKeys, @DefaultValue Jwt jw
 	 * @param hash the SHA-256 of the whole key, including its prefix rk_, as 64
 	 * lower-case hexadecimal digits
 	 * @param applications the applications that the key may configure, with all their
-	 * profiles. A name may end with *
+	 * profiles, and whose scheduled tasks it may run, pause and stop. A name may end with
+	 * *
 	 */
 	record ApiKey(@Nullable String principal, @Nullable String role, @Nullable String hash,
 			@DefaultValue List<String> applications) {
