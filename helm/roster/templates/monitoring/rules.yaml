@@ -135,6 +135,15 @@ spec:
           "expr" (printf "max by (application, task, id) (roster_tasks_failed{%s}) > 0" $locks)
           "summary" "A run of the task {{ $labels.task }} has failed or was lost, and no success has followed."
           "description" "The command roster tasks {{ $labels.id }} lists its runs, with their instances.") }}
+        {{- include "roster.alert" (dict
+          "root" $
+          "name" "RosterTaskMissed"
+          "severity" "warning"
+          "for" "1m"
+          "window" 10
+          "expr" (printf "max by (application, task, id) (roster_tasks_missed{%s}) > 0" $locks)
+          "summary" "The task {{ $labels.task }} is not getting done: it hangs, is skipped, or is not started."
+          "description" "The command roster status names the cause, and roster tasks {{ $labels.id }} lists its runs.") }}
         {{- /* increase() extrapolates. Without round(), exactly ten events would count as more than ten. */}}
         {{- include "roster.alert" (dict
           "root" $

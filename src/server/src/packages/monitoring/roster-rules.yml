@@ -123,6 +123,16 @@ groups:
     annotations:
       summary: A run of the task {{ $labels.task }} has failed or was lost, and no success has followed.
       description: The command roster tasks {{ $labels.id }} lists its runs, with their instances.
+  - alert: RosterTaskMissed
+    expr: (max by (application, task, id) (roster_tasks_missed{job=~"roster|roster-lock-service"}) > 0) or (max_over_time((max
+      by (application, task, id) (roster_tasks_missed{job=~"roster|roster-lock-service"}) > 0)[3m:15s]) and count_over_time((max
+      by (application, task, id) (roster_tasks_missed{job=~"roster|roster-lock-service"}) > 0)[10m:15s]) > 10)
+    for: 1m
+    labels:
+      severity: warning
+    annotations:
+      summary: 'The task {{ $labels.task }} is not getting done: it hangs, is skipped, or is not started.'
+      description: The command roster status names the cause, and roster tasks {{ $labels.id }} lists its runs.
   - alert: RosterLeasesExpire
     expr: round(sum(increase(roster_locks_expiries_total{job=~"roster|roster-lock-service"}[15m]))) > 10
     for: 5m

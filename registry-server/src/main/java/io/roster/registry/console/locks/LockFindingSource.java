@@ -141,7 +141,7 @@ class LockFindingSource implements FindingSource {
 
 	private JsonNode readTasks(PartReport report, @Nullable String authorization) {
 		try {
-			return this.client.readIfPresent("/tasks", authorization).path("tasks");
+			return this.client.readIfPresent("/tasks?reported=true", authorization).path("tasks");
 		}
 		catch (LockServiceException ex) {
 			report.addUnread(Finding.of("unread", Level.WARNING, "",
@@ -150,7 +150,7 @@ class LockFindingSource implements FindingSource {
 		}
 	}
 
-	/** Counts the tasks with recorded runs, and those that have only a claim. */
+	/** Counts the listed tasks, and those that have only a claim. */
 	static int countTasks(JsonNode tasks, JsonNode locks) {
 		Set<String> recorded = tasks.valueStream().flatMap(LockFindingSource::claimNames).collect(Collectors.toSet());
 		List<String> claimed = locks.path("locks")

@@ -109,6 +109,7 @@ class FlappingAlertsIT {
 			RosterLongWaits          | 30  | 10 | lock-service    | roster_locks_waiting_longest_seconds | 0 | 70
 			RosterDeadlock           | 60  | 10 | lock-service    | roster_locks_deadlocks               | 0 | 1
 			RosterTaskFailed         | 60  | 10 | lock-service    | roster_tasks_failed{task="mail"}     | 0 | 1
+			RosterTaskMissed         | 60  | 10 | lock-service    | roster_tasks_missed{task="mail"}     | 0 | 1
 			RosterLimitNear          | 120 | 10 | lock-service    | roster_limits_usage{limit="waiters"} | 0 | 0.9
 			RosterServiceOnReserve   | 60  | 10 | registry-server | roster_reserve_used{service="mail"}  | 0 | 1
 			RosterConfigRefused      | 300 | 20 | registry-server | roster_config_refused                | 0 | 1
