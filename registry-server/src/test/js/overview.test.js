@@ -122,6 +122,9 @@ test('each kind fills all placeholders of its message, in both languages', () =>
     'locks-gone': { reason: 'No answer.' },
     deadlock: { owners: ['anna', 'ben'], locks: ['a'] },
     wait: { locks: ['a'], spanMs: MINUTE },
+    'task-failed': { id: 'a', instance: 'pay@one:1', lost: true, reason: 'MAX_HOLD' },
+    'task-missed': { id: 'a', cause: 'NOT_STARTED' },
+    'task-paused': { id: 'a', by: 'anna', reason: 'audit' },
     limit: { usage: { limit: 'locks', used: 999, max: 1000, text: 'Locks.' } },
     unreachable: { instances: 2, example: 'a:1' },
     missed: { application: { instanceCount: 1, instances: [], keyCount: 1, keys: ['fee'] } },
@@ -137,6 +140,22 @@ test('each kind fills all placeholders of its message, in both languages', () =>
       assert.match(texts()[0], /\p{Script=Han}/u, kind);
     }
   }
+});
+
+test('the warning about a task names its cause', () => {
+  const about = (kind, name, values) => finding(kind, 'WARNING', name, { id: name, since: ago(MINUTE), ...values });
+  sendFindings(
+    about('task-missed', 'a', { cause: 'HANGING', instance: 'pay@one:1' }),
+    about('task-missed', 'b', { cause: 'SKIPPED', reason: 'BUSY', holder: 'pay@two:2' }),
+    about('task-failed', 'c', { lost: true, reason: 'REVOKED', instance: 'pay@one:1' }),
+    about('task-failed', 'd', { lost: false, reason: 'ROLLED_BACK', instance: 'pay@one:1' }),
+  );
+  assert.deepEqual(texts(), [
+    'The task a has been running on pay@one:1 since 11:59:00, and is blocking its later runs. If it hangs, stop the run.',
+    'The task b has had no successful run since 11:59:00. It was skipped. The lock was held by pay@two:2.',
+    'The task c was stopped by an operator in its run of 11:59:00, on pay@one:1. The method was not interrupted, so its work may continue without the lock.',
+    'The task d has rolled back its transaction in its run of 11:59:00, on pay@one:1.',
+  ]);
 });
 
 test('a drained host is one line, and a drained instance beside a working one is named', () => {

@@ -13,6 +13,7 @@ import { draw, textOf, textsOf } from './support/page.js';
 import { recordRequests } from './support/requests.js';
 
 const LIST = { parts: [], query: {} };
+const PAGE = { parts: ['mail'], query: {} };
 
 const run = (id, result, more) => ({ id, result, start: ago(HOUR), owner: 'ann', ...more });
 const task = (id, lastRun, more) => ({ id, name: 'Shop.' + id, application: 'shop', lastRun, overdue: false, ...more });
@@ -26,11 +27,25 @@ async function answer(...list) {
   await advance();
   const forRuns = requests.splice(0);
   for (const request of forRuns) {
-    request.answer(Response.json({ runs: [list.find(({ id }) => request.url.endsWith('/' + id)).lastRun] }));
+    const { lastRun } = list.find(({ id }) => request.url.endsWith('/' + id));
+    request.answer(Response.json({ runs: lastRun ? [lastRun] : [] }));
   }
   await advance();
   return forRuns.length;
 }
+
+async function reply(body) {
+  await advance();
+  requests.pop().answer(Response.json(body));
+  await advance();
+}
+
+/** Answers the request of the task's page, which has the given runs, the newest first. */
+const answerPage = (runs, more) => reply(task('mail', runs[0], { runs, ...more }));
+
+const pageText = () => textOf(draw(tasks.view(PAGE)));
+const buttons = () => textsOf(draw(tasks.view(PAGE)), 'button');
+const press = (label) => [...draw(tasks.view(PAGE)).querySelectorAll('button')].find((button) => textOf(button) === label).click();
 
 async function refuse(status) {
   await advance();
@@ -77,7 +92,7 @@ test('a failed task comes first, and a skip hides neither its failure nor a run 
   tasks.enter(LIST);
   await answer(task('a', run('1', 'SUCCEEDED')), task('b', run('3', 'SKIPPED'), { failure: run('2', 'LOST'), runningSince: ago(HOUR) }));
   const [first] = textsOf(draw(tasks.view(LIST)), 'tbody tr');
-  assert.match(first, /Shop\.b.*skipped.*earlier run goes on since 11:00:00.*No success since a lost run/);
+  assert.match(first, /Shop\.b.*skipped.*earlier run has been in progress since 11:00:00.*No success since a lost run/);
 });
 
 test('the runs of a task are read again only when it has changed', async () => {
@@ -107,10 +122,9 @@ test('a service has the tasks of its application, and those that its instances h
 });
 
 test('forgetting carries the run that was shown, and asks again about a newer one', async () => {
-  const page = { parts: ['mail'], query: {} };
-  tasks.enter(page);
-  await answer(task('mail', run('1', 'SUCCEEDED')));
-  draw(tasks.view(page)).querySelector('button.harm').click();
+  tasks.enter(PAGE);
+  await answerPage([run('1', 'SUCCEEDED')]);
+  press('Forget task');
   await submit();
   assert.match(requests.at(-1).url, /tasks\/mail\?lastRun=1&/);
   await refuse(412);
@@ -122,4 +136,68 @@ test('forgetting carries the run that was shown, and asks again about a newer on
   requests.pop().answer(new Response(null, { status: 204 }));
   await advance();
   assert.equal(form(), null);
+});
+
+test('the list has tasks without a run, and a missed task comes before a paused one that has failed', async () => {
+  const failure = run('1', 'FAILED');
+  tasks.enter(LIST);
+  await advance();
+  assert.match(requests.at(-1).url, /tasks\?reported=true$/);
+  await answer(task('a', undefined, { reported: true }), task('b', failure, { failure, pause: { reason: 'audit' } }), task('c', undefined, { missed: { cause: 'NOT_STARTED' } }));
+  assert.match(textsOf(draw(tasks.view(LIST)), 'tbody tr').join('|'), /^Shop\.c.*not started.*\|Shop\.b.*paused.*\|Shop\.a.*No run yet/);
+});
+
+test('the page of a task reads only that task, and says if it is unknown', async () => {
+  tasks.enter(PAGE);
+  await advance();
+  assert.deepEqual(requests.map(({ url }) => url), ['api/v1/lock-service/tasks/mail']);
+  await refuse(404);
+  assert.match(pageText(), /may have been forgotten/);
+});
+
+test('the buttons follow the state of the task, and the role or the grant', async () => {
+  tasks.enter(PAGE);
+  await answerPage([], { reported: true });
+  assert.deepEqual(buttons(), ['Run now', 'Pause']);
+  await advance(3 * SECOND);
+  await answerPage([run('1', 'RUNNING')], { pause: { by: 'ann', reason: '<b>audit</b>', at: ago(HOUR) } });
+  assert.deepEqual(buttons(), ['Resume', 'Stop run', 'Forget task']);
+  assert.match(pageText(), /Paused by ann since 11:00:03: <b>audit<\/b>/);
+  state.caller = { principal: 'ci', role: 'viewer', credentials: true, applications: ['sh*'] };
+  assert.deepEqual(buttons(), ['Resume', 'Stop run']);
+  state.caller.applications = ['billing'];
+  assert.deepEqual(buttons(), []);
+});
+
+test('a requested run may be accepted after 30 s, and is followed to its result', async () => {
+  tasks.enter(PAGE);
+  await answerPage([], { reported: true });
+  press('Run now');
+  await submit();
+  const request = requests.pop();
+  assert.match(request.url, /tasks\/mail\/runs$/);
+  await advance(31 * SECOND);
+  request.answer(Response.json({ run: '7', owner: 'shop@one:12' }, { status: 202 }));
+  await answerPage([]);
+  assert.equal(form(), null);
+  assert.match(pageText(), /shop@one:12 has accepted the run\. Waiting/);
+  await advance(3 * SECOND);
+  await answerPage([run('8', 'SUCCEEDED'), run('7', 'FAILED', { reason: 'ROLLED_BACK', requestedBy: 'olga' })]);
+  assert.match(pageText(), /accepted the run\. failed The transaction was rolled back.*requested by olga/);
+  await advance(3 * SECOND);
+  await answerPage([run('9', 'SUCCEEDED')]);
+  assert.match(pageText(), /accepted the run\. failed/);
+});
+
+test('stopping carries the run that was shown, and says that its method continues', async () => {
+  const hanging = run('1', 'RUNNING', { owner: 'shop@one:12/Shop.mail#3' });
+  tasks.enter(PAGE);
+  await answerPage([run('2', 'SKIPPED'), hanging], { runningSince: hanging.start, missed: { cause: 'HANGING', since: ago(2 * HOUR) } });
+  assert.match(pageText(), /A run has been in progress since 11:00:00, and is blocking/);
+  press('Stop run');
+  await submit();
+  assert.match(textOf(form()), /on shop@one:12, so.*not interrupted, and still occupies its scheduler thread/);
+  assert.match(requests.at(-1).url, /tasks\/mail\/stop\?run=1$/);
+  await reply({ stopped: [hanging], freeWithinMs: 30 * SECOND });
+  assert.match(pageText(), /The lock is free within 30 sec/);
 });

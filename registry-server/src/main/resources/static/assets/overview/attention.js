@@ -11,6 +11,7 @@ import { joinNames, messageValues } from '../calls/reports.js';
 import { principalName } from '../shared/author.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
 import { TONES } from '../shared/findings.js';
+import { describeReason } from '../tasks/runs.js';
 import { describeOpenAccess } from './access.js';
 import { describeLimit } from './limits.js';
 import { describeService } from './service-findings.js';
@@ -42,14 +43,29 @@ addMessages({
     'attention.locks': '{count} locks',
     'attention.deadlock': 'Deadlock: {name} wait for each other.',
     'attention.deadlock.many': '{count} deadlocks:',
-    'attention.task-failed': 'The task {name} {outcome} in its run of {at}, on {instance}.',
+    'attention.task-failed': 'The task {name} {outcome} in its run of {at}, on {instance}.{remark}',
     'attention.task-failed.many': '{count} more tasks have failed:',
     'attention.task-overdue': 'The task {name} was due at {at}, and no instance has started it.',
     'attention.task-overdue.many': '{count} tasks were due, and no instance has started them:',
     'attention.task-long': 'The task {name} has been running since {at}, and its next due time ' +
       'has passed.',
     'attention.task-long.many': '{count} tasks still run, and their next due time has passed:',
+    'attention.task-missed': 'The task {name} {state}',
+    'attention.task-missed.many': '{count} more tasks are not getting done:',
+    'attention.task-paused': 'The task {name} has been paused since {at}, by {by}: {reason}',
+    'attention.task-paused.many': '{count} tasks are paused:',
     'attention.task': '{name} of {application}',
+    'attention.task.HANGING': 'has been running{place} since {at}, and is blocking its later ' +
+      'runs. If it hangs, stop the run.',
+    'attention.task.place': ' on {instance}',
+    'attention.task.SKIPPED': 'has had no successful run since {at}. It was skipped. {why}',
+    'attention.task.NOT_STARTED': 'has had no successful run since {at}. No instance has started ' +
+      'it. Another task may be blocking the scheduler’s thread.',
+    'attention.task.MAX_HOLD': 'has exceeded its maxHold',
+    'attention.task.REVOKED': 'was stopped by an operator',
+    'attention.task.ROLLED_BACK': 'has rolled back its transaction',
+    'attention.task.continues': ' The method was not interrupted, so its work may continue ' +
+      'without the lock.',
     'attention.task.threw': 'has failed with {exception}',
     'attention.task.failed': 'has failed',
     'attention.task.lost': 'has lost its lease',
@@ -105,13 +121,25 @@ addMessages({
     'attention.locks': '{count} 把锁',
     'attention.deadlock': '死锁：{name} 互相等待。',
     'attention.deadlock.many': '{count} 个死锁：',
-    'attention.task-failed': '任务 {name} 于 {at} 在 {instance} 上执行时{outcome}。',
+    'attention.task-failed': '任务 {name} 于 {at} 在 {instance} 上执行时{outcome}。{remark}',
     'attention.task-failed.many': '另有 {count} 个任务执行失败：',
     'attention.task-overdue': '任务 {name} 应于 {at} 执行，但没有实例启动它。',
     'attention.task-overdue.many': '{count} 个任务已到计划时间，但没有实例启动：',
     'attention.task-long': '任务 {name} 自 {at} 起一直在执行，下次计划时间已过。',
     'attention.task-long.many': '{count} 个任务仍在执行，且下次计划时间已过：',
+    'attention.task-missed': '任务 {name} {state}',
+    'attention.task-missed.many': '另有 {count} 个任务未能按时完成：',
+    'attention.task-paused': '任务 {name} 已于 {at} 被 {by} 暂停：{reason}',
+    'attention.task-paused.many': '{count} 个任务已暂停：',
     'attention.task': '{name}（{application}）',
+    'attention.task.HANGING': '自 {at} 起一直{place}执行，阻塞了后续执行。如已卡住，请停止本次执行。',
+    'attention.task.place': '在 {instance} 上',
+    'attention.task.SKIPPED': '自 {at} 起没有成功执行过，执行被跳过。{why}',
+    'attention.task.NOT_STARTED': '自 {at} 起没有成功执行过，没有实例启动它。调度线程可能被其他任务阻塞。',
+    'attention.task.MAX_HOLD': '超过了 maxHold',
+    'attention.task.REVOKED': '被操作员停止',
+    'attention.task.ROLLED_BACK': '回滚了事务',
+    'attention.task.continues': '方法未被中断，可能仍在无锁状态下继续执行。',
     'attention.task.threw': '失败（{exception}）',
     'attention.task.failed': '失败',
     'attention.task.lost': '丢失了租约',
@@ -208,6 +236,8 @@ const KINDS = {
   },
   wait: { view: 'locks', values: describeWait, apart: true },
   'task-failed': { view: 'tasks', values: describeFailedTask, apart: true },
+  'task-missed': { view: 'tasks', values: describeMissedTask, apart: true },
+  'task-paused': { view: 'tasks', values: describePausedTask },
   'task-overdue': { view: 'tasks', values: describeTask },
   'task-long': { view: 'tasks', values: describeTask },
   limit: {
@@ -360,8 +390,26 @@ function describeTask({ id, name, application, at }) {
 }
 
 function describeFailedTask(finding) {
-  const failed = t(finding.exception ? 'attention.task.threw' : 'attention.task.failed', finding);
-  return { ...describeTask(finding), outcome: finding.lost ? t('attention.task.lost') : failed };
+  const { reason, lost, exception } = finding;
+  const failed = exception ? 'threw' : 'failed';
+  const outcome = reason ?? (lost ? 'lost' : failed);
+  return {
+    ...describeTask(finding),
+    outcome: t('attention.task.' + outcome, finding),
+    remark: lost && reason ? t('attention.task.continues') : '',
+  };
+}
+
+function describeMissedTask(finding) {
+  const { cause, instance, reason } = finding;
+  const task = describeTask(finding);
+  const place = instance ? t('attention.task.place', finding) : '';
+  const why = reason ? describeReason(finding) : '';
+  return { ...task, state: t('attention.task.' + cause, { at: task.at, place, why }) };
+}
+
+function describePausedTask(finding) {
+  return { ...describeTask(finding), by: principalName(finding.by), note: finding.reason };
 }
 
 function describeMissed({ application: { instanceCount: count, instances, keyCount, keys } }) {

@@ -16,21 +16,28 @@ export class TaskReader {
 
   /** The last runs by the id of their task: {version, runs}. */
   #runs = new Map();
-  #inSight = null;
+  /** The function that makes the requests of one reading, or null while stopped. */
+  #read = null;
   #timer = null;
   /** Counts the readings, so that an answer that comes late is dropped. */
   #reading = 0;
 
   /** Reads now, and then until stop(). inSight(tasks) returns the tasks whose runs are shown. */
   start(inSight) {
-    this.#inSight = inSight;
+    this.#read = () => this.#readAll(inSight);
+    return this.refresh();
+  }
+
+  /** Reads only one task, now and then until stop(). The list is empty if the task is unknown. */
+  startWithOne(id) {
+    this.#read = () => this.#readOne(id);
     return this.refresh();
   }
 
   stop() {
     clearTimeout(this.#timer);
     this.#reading++;
-    this.#inSight = null;
+    this.#read = null;
     this.#runs.clear();
     this.tasks = null;
     this.error = null;
@@ -42,12 +49,12 @@ export class TaskReader {
   }
 
   async refresh() {
-    if (this.#inSight === null) {
+    if (this.#read === null) {
       return;
     }
     clearTimeout(this.#timer);
     const reading = ++this.#reading;
-    const result = await this.#read(this.#inSight).catch((error) => ({ error }));
+    const result = await this.#read().catch((error) => ({ error }));
     if (reading !== this.#reading) {
       return;
     }
@@ -61,8 +68,22 @@ export class TaskReader {
     redraw();
   }
 
-  async #read(inSight) {
-    const response = await sendRequest('GET', 'lock-service/tasks');
+  async #readOne(id) {
+    try {
+      const response = await sendRequest('GET', apiPath`lock-service/tasks/${id}`);
+      const task = await response.json();
+      const runs = new Map([[id, { runs: task.runs ?? [] }]]);
+      return { tasks: [task], isStale: response.headers.has('Roster-Stale'), runs };
+    } catch (error) {
+      if (error.status === 404) {
+        return { tasks: [], isStale: false, runs: new Map() };
+      }
+      throw error;
+    }
+  }
+
+  async #readAll(inSight) {
+    const response = await sendRequest('GET', 'lock-service/tasks?reported=true');
     const { tasks } = await response.json();
     const runs = await Promise.all(inSight(tasks).map((task) => this.#readRuns(task)));
     return { tasks, isStale: response.headers.has('Roster-Stale'), runs: new Map(runs) };

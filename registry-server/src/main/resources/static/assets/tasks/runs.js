@@ -3,6 +3,7 @@
 import { html, nothing, svg } from '../lib.js';
 import { formatDuration, formatTime, t } from '../i18n.js';
 import { link } from '../router.js';
+import { principalName } from '../shared/author.js';
 import './messages.js';
 
 const TONES = { SUCCEEDED: 'good', FAILED: 'bad', LOST: 'bad', SKIPPED: 'warn', RUNNING: 'running' };
@@ -38,23 +39,37 @@ export function formatRunDuration(run) {
   return ms < 1000 ? t('run.ms', { ms }) : formatDuration(ms);
 }
 
-/** Links to the instance if it is registered. Otherwise only the owner of its lease is known. */
+/** Removes the call from an owner such as billing@host:12/Billing.close#3. */
+export const processOf = (owner) => owner?.replace(/\/[^/]*#\d+$/, '');
+
+/** Names the process as a lock's holder does, and links to its instance if it is registered. */
 export function renderInstance({ service, endpoint, owner }) {
-  if (service && endpoint) {
-    return html`<a href=${link('services', [service, endpoint])}><code>${endpoint}</code></a>`;
+  if (!service || !endpoint) {
+    return processOf(owner) ?? '–';
   }
-  return owner ?? '–';
+  return html`${processOf(owner)}
+    <div><a href=${link('services', [service, endpoint])}><code>${endpoint}</code></a></div>`;
+}
+
+export function describeReason({ reason, holder }) {
+  return t('run.reason.' + reason, { holder: processOf(holder) ?? t('run.somebody') });
 }
 
 /** Renders the cause of a result other than a success. */
-export function renderCause({ result, exception, reason, holder }) {
+export function renderCause(run) {
+  const { result, exception, reason } = run;
   if (exception) {
     return html`<code>${exception}</code>`;
   }
   if (reason) {
-    return t('run.reason.' + reason, { holder: holder ?? t('run.somebody') });
+    return describeReason(run);
   }
   return result === 'LOST' || result === 'ENDED' ? t('run.about.' + result) : nothing;
+}
+
+/** Renders the due time of a run, or who has asked for it. */
+export function renderDue({ due, requestedBy }) {
+  return requestedBy ? t('run.requested', { by: principalName(requestedBy) }) : renderTime(due);
 }
 
 /** Renders a bar for each run, the newest at the right. Its height is the duration. */

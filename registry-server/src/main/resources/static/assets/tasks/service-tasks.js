@@ -4,7 +4,7 @@ import { html, nothing } from '../lib.js';
 import { t } from '../i18n.js';
 import { link } from '../router.js';
 import { TaskReader } from './reader.js';
-import { PAGE_SIZE, renderTaskTable, renderWhenRead, worstFirst } from './table.js';
+import { needsAttention, PAGE_SIZE, renderTaskTable, renderWhenRead, worstFirst } from './table.js';
 import './messages.js';
 
 const reader = new TaskReader();
@@ -40,7 +40,7 @@ export function summarize() {
     return {};
   }
   const own = ownTasks(reader.tasks);
-  return { count: own.length, tone: own.some(({ failure }) => failure) ? 'warn' : '' };
+  return { count: own.length, tone: own.some(needsAttention) ? 'warn' : '' };
 }
 
 function renderOwn(tasks) {

@@ -21,9 +21,12 @@ export const PAGE_SIZE = 50;
 
 const COLUMNS = ['name', 'last', 'instance', 'duration', 'success', 'next', 'runs'];
 
-/** Puts failed tasks first, and then overdue ones. The others keep the server's order. */
+/** Returns whether the task has a warning. A paused task has none. */
+export const needsAttention = ({ failure, missed, pause }) => !pause && Boolean(failure ?? missed);
+
+/** Puts tasks with a warning first, then overdue and paused ones. Keeps the server's order. */
 export function worstFirst(tasks) {
-  const rank = ({ failure, overdue }) => (failure ? 2 : Number(overdue));
+  const rank = (task) => (needsAttention(task) ? 2 : Number(Boolean(task.overdue || task.pause)));
   return tasks.toSorted((a, b) => rank(b) - rank(a));
 }
 
@@ -45,13 +48,23 @@ export function renderWhenRead({ tasks, error, isStale }, renderTasks) {
   return html`${error || isStale ? outdated : nothing}${renderTasks(tasks)}`;
 }
 
-export function renderNextDue({ nextDue, overdue }) {
-  const pill = overdue ? html`<span class="pill">${t('task.overdue')}</span>` : nothing;
-  return html`${renderTime(nextDue)} ${pill}`;
+function renderState({ pause, missed, overdue }) {
+  if (pause) {
+    return html`<span class="pill">${t('task.paused')}</span>`;
+  }
+  if (missed) {
+    return html`<span class="pill warn">${t('task.missed.' + missed.cause)}</span>`;
+  }
+  return overdue ? html`<span class="pill">${t('task.overdue')}</span>` : nothing;
 }
+
+export const renderNextDue = (task) => html`${renderTime(task.nextDue)} ${renderState(task)}`;
 
 /** Renders the last run, and what it hides: an earlier run that goes on, and an earlier failure. */
 export function renderLastRun({ lastRun, runningSince, failure }) {
+  if (!lastRun) {
+    return html`<span class="soft">${t('task.never')}</span>`;
+  }
   const lines = [];
   if (runningSince && lastRun.result !== 'RUNNING') {
     lines.push(html`<div class="soft">${t('task.running', { at: formatTime(runningSince) })}</div>`);
@@ -70,11 +83,11 @@ function renderRow(task, runs) {
       <div class="soft">${task.application}</div>
     </th>
     <td data-label=${t('task.last')}>${renderLastRun(task)}</td>
-    <td data-label=${t('task.instance')}>${renderInstance(task.lastRun)}</td>
-    <td data-label=${t('task.duration')}>${formatRunDuration(task.lastRun)}</td>
+    <td data-label=${t('task.instance')}>${renderInstance(task.lastRun ?? {})}</td>
+    <td data-label=${t('task.duration')}>${formatRunDuration(task.lastRun ?? {})}</td>
     <td data-label=${t('task.success')}>${renderTime(task.lastSuccess?.start)}</td>
     <td data-label=${t('task.next')}>${renderNextDue(task)}</td>
-    <td data-label=${t('task.runs')}>${runs ? renderChart(runs) : nothing}</td>
+    <td data-label=${t('task.runs')}>${runs?.length > 0 ? renderChart(runs) : nothing}</td>
   </tr>`;
 }
 

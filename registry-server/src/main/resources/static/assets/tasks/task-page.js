@@ -1,19 +1,18 @@
-// The page of one task: its last runs, the link to its claims, and the button that forgets it.
+// The page of one task: its state, its last runs, and the link to its claims.
 
 import { html, nothing, repeat } from '../lib.js';
 import { formatTime, t } from '../i18n.js';
-import { apiPath, callApi } from '../api.js';
-import { openDialog, renderReasonField } from '../dialog.js';
-import { link, navigateTo } from '../router.js';
+import { link } from '../router.js';
 import { liveData } from '../model.js';
-import { hasRole } from '../session.js';
 import { claimNames } from '../locks/claims.js';
 import { listedClaims } from '../locks/locks.js';
+import { principalName } from '../shared/author.js';
+import { renderActions, renderOutcome } from './actions.js';
 import {
-  describeResult,
   formatRunDuration,
   renderCause,
   renderChart,
+  renderDue,
   renderInstance,
   renderResult,
   renderTime,
@@ -23,33 +22,10 @@ import './messages.js';
 
 const COLUMNS = ['start', 'result', 'due', 'duration', 'instance', 'cause'];
 
-function askToForget(task) {
-  const path = apiPath`lock-service/tasks/${task.id}`;
-  let shown = task.lastRun;
-  openDialog({
-    title: t('forget.title', task),
-    text: () =>
-      t('forget.text', {
-        result: describeResult(shown),
-        at: shown.start ? formatTime(shown.start) : '–',
-      }),
-    content: renderReasonField(),
-    confirm: t('forget.do'),
-    danger: true,
-    action: async ({ reason }) => {
-      await callApi('DELETE', path + '?' + new URLSearchParams({ lastRun: shown.id, reason }));
-      navigateTo('tasks');
-    },
-    reload: async () => {
-      shown = (await callApi('GET', path)).lastRun;
-    },
-  });
-}
-
 /** Links to the lock with the task's claims, or to a search if that lock is not certain. */
-function renderClaimsLink({ name, application, lastRun }) {
+function renderClaimsLink({ name, application }, runs) {
   // ShedLock makes no claims, and its runs have no due time.
-  if (!lastRun.due) {
+  if (!runs.some(({ due }) => due)) {
     return nothing;
   }
   const names = claimNames({ name, application });
@@ -70,7 +46,7 @@ function renderRun(run) {
   return html`<tr>
     <th scope="row">${renderTime(run.start)}</th>
     <td data-label=${t('task.result')}>${renderResult(run)}</td>
-    <td data-label=${t('task.due')}>${renderTime(run.due)}</td>
+    <td data-label=${t('task.due')}>${renderDue(run)}</td>
     <td data-label=${t('task.duration')}>${formatRunDuration(run)}</td>
     <td data-label=${t('task.instance')}>${renderInstance(run)}</td>
     <td class=${cause === nothing ? 'none' : 'cause'} data-label=${t('task.cause')}>${cause}</td>
@@ -78,8 +54,8 @@ function renderRun(run) {
 }
 
 function renderRuns(runs) {
-  if (!runs) {
-    return html`<p class="empty reading">${t('task.reading')}</p>`;
+  if (runs.length === 0) {
+    return html`<p class="empty">${t('task.never')}</p>`;
   }
   return html`${renderChart(runs)}
     <div class="scroll" tabindex="0" role="region" aria-label=${t('task.runs')}>
@@ -96,11 +72,24 @@ function renderRuns(runs) {
     </div>`;
 }
 
-export function renderTask(task, runs) {
-  const forgetButton = html`<button class="harm" @click=${() => askToForget(task)}>
-    ${t('forget.do')}
-  </button>`;
-  return html`<div class="card task-facts">
+/** Explains why the task does not run. */
+function renderHindrance({ pause, missed, runningSince }) {
+  if (pause) {
+    const values = { by: principalName(pause.by), at: formatTime(pause.at), reason: pause.reason };
+    return html`<p class="note task-state">${t('task.paused.about', values)}</p>`;
+  }
+  if (missed) {
+    const at = formatTime((missed.cause === 'HANGING' && runningSince) || missed.since);
+    const text = t('task.missed.about.' + missed.cause, { at });
+    return html`<p class="note warn task-state">${text}</p>`;
+  }
+  return nothing;
+}
+
+export function renderTask(task, reader) {
+  const runs = reader.runsOf(task);
+  return html`${renderHindrance(task)}
+    <div class="card task-facts">
       <dl class="facts">
         <dt>${t('task.application')}</dt>
         <dd>${renderApplication(task)}</dd>
@@ -112,8 +101,9 @@ export function renderTask(task, runs) {
         <dd>${renderNextDue(task)}</dd>
       </dl>
       <div class="buttons">
-        ${renderClaimsLink(task)} ${hasRole('operator') ? forgetButton : nothing}
+        ${renderClaimsLink(task, runs)} ${renderActions(task, runs, () => reader.refresh())}
       </div>
+      <div class="task-outcome" role="status">${renderOutcome(runs)}</div>
     </div>
     <div class="card task-runs">
       <h2>${t('task.runs')}</h2>

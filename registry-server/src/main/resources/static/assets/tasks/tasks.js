@@ -7,6 +7,7 @@ import { link, replaceRoute } from '../router.js';
 import { displayLockName } from '../model.js';
 import { claimNames, renderTasksCard } from '../locks/claims.js';
 import { listedClaims } from '../locks/locks.js';
+import { clearOutcome } from './actions.js';
 import { TaskReader } from './reader.js';
 import { PAGE_SIZE, renderTaskTable, renderWhenRead, worstFirst } from './table.js';
 import { renderTask } from './task-page.js';
@@ -17,6 +18,8 @@ export const paged = true;
 const reader = new TaskReader();
 
 let rowLimit = PAGE_SIZE;
+/** The task whose page is open, or undefined for the list. */
+let openId;
 
 const findTask = (id) => reader.tasks?.find((task) => task.id === id);
 
@@ -33,13 +36,20 @@ function search(tasks, query) {
 
 export function enter({ parts: [id], query }) {
   rowLimit = PAGE_SIZE;
-  reader.start((tasks) =>
-    id ? tasks.filter((task) => task.id === id) : search(tasks, query).slice(0, rowLimit),
-  );
+  if (id !== openId) {
+    leave();
+    openId = id;
+  }
+  if (id) {
+    reader.startWithOne(id);
+  } else {
+    reader.start((tasks) => search(tasks, query).slice(0, rowLimit));
+  }
 }
 
 export function leave() {
   reader.stop();
+  clearOutcome();
 }
 
 function showMore() {
@@ -94,7 +104,7 @@ function renderPage(id) {
   const unknown = html`<p class="empty">${t('task.unknown')}</p>`;
   return html`<p><a href=${link('tasks')}>← ${t('task.back')}</a></p>
     <h1>${task?.name ?? id}</h1>
-    ${renderWhenRead(reader, () => (task ? renderTask(task, reader.runsOf(task)) : unknown))}`;
+    ${renderWhenRead(reader, () => (task ? renderTask(task, reader) : unknown))}`;
 }
 
 export function view({ parts: [id], query }) {

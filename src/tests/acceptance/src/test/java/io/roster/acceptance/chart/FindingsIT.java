@@ -2,6 +2,7 @@ package io.roster.acceptance.chart;
 
 import java.io.IOException;
 import java.net.URI;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
@@ -9,6 +10,10 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.DoublePredicate;
 
 import io.roster.acceptance.Http;
@@ -16,6 +21,7 @@ import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.chart.FindingsPage.Row;
 import io.roster.acceptance.console.CallScene;
 import io.roster.acceptance.console.DemoLocks;
+import io.roster.acceptance.console.PlayedTask;
 import io.roster.discovery.report.ReportOnConfig.Note;
 import io.roster.ensemble.FreePorts;
 import org.junit.jupiter.api.AfterAll;
@@ -199,6 +205,26 @@ class FindingsIT {
 			client.report("Shop.mail", "SUCCEEDED", Instant.now(), 40);
 		}
 		awaitMetric("roster_tasks_failed", (count) -> count == 0);
+		this.operator.assertOverview(List.of(Operator.CALM));
+	}
+
+	@Test
+	@Order(7)
+	void aTaskHangsUntilItsRunEnds() throws Exception {
+		PlayedTask task = new PlayedTask(this.locks.uri(""), "Billing.close");
+		URI lease = task.hang();
+		// A task counts as reported only while its instance polls.
+		try (ScheduledExecutorService instance = Executors.newSingleThreadScheduledExecutor()) {
+			Future<?> polls = instance.scheduleWithFixedDelay(task::poll, 0, 5, TimeUnit.SECONDS);
+			awaitMetric("roster_tasks_missed", (count) -> count > 0);
+			assertRow("task-missed", "The task Billing.close of bikesvc has been running …since …");
+			assertThat(polls).isNotDone();
+		}
+		finally {
+			Http.delete(lease);
+			new DemoLocks(this.locks.uri("")).report("Billing.close", "SUCCEEDED", Instant.now(), 40);
+		}
+		awaitMetric("roster_tasks_missed", (count) -> count == 0);
 		this.operator.assertOverview(List.of(Operator.CALM));
 	}
 

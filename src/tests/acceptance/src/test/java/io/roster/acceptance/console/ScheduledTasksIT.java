@@ -10,12 +10,14 @@ import java.util.regex.Pattern;
 import com.microsoft.playwright.Browser;
 import com.microsoft.playwright.Locator;
 import com.microsoft.playwright.options.ColorScheme;
+import io.roster.acceptance.Http;
 import io.roster.acceptance.InstalledCommand;
 import io.roster.acceptance.RunningApplication;
 import io.roster.ensemble.FreePorts;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
 
 import static com.microsoft.playwright.assertions.PlaywrightAssertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -68,7 +70,71 @@ class ScheduledTasksIT {
 			locks.report("Shop.mail", "LOST", Instant.now(), 0);
 			assertThat(command.output("tasks", "forget", "Shop.mail")).contains("Forgot the task Shop.mail");
 			assertThat(command.run("status").output()).contains("All is well.");
+
+			try (ConsolePage console = ConsolePage.open(chromium.browser(), uri)) {
+				PlayedTask task = new PlayedTask(uri, "Billing.close");
+				checkPausing(console, task);
+				checkStopping(console, task);
+				checkRunningNow(console, task);
+				checkAuditTrail(console);
+			}
 		}
+	}
+
+	private static void checkPausing(ConsolePage console, PlayedTask task) {
+		task.poll();
+		console.show("tasks");
+		assertThat(console.row("Billing.close")).containsText("No run yet");
+		console.text("Billing.close").click();
+		console.button("Pause").click();
+		console.dialog().getByLabel("Reason").fill("<i>migration</i>");
+		console.agree("Pause");
+		assertThat(console.main().locator(".task-state")).containsText("<i>migration</i>");
+		console.show("overview");
+		assertThat(console.text("Billing.close of bikesvc has been paused")).containsText("<i>migration</i>");
+		console.show("tasks/Billing.close");
+		console.button("Resume").click();
+		console.agree("Resume");
+		assertThat(console.button("Pause")).isVisible();
+	}
+
+	private static void checkStopping(ConsolePage console, PlayedTask task) {
+		task.poll();
+		URI lease = task.hang();
+		console.show("overview");
+		assertThat(console.text("Billing.close of bikesvc has been running on " + PlayedTask.PROCESS)).isVisible();
+		console.text("Show task").click();
+		assertThat(console.main().locator(".task-state")).containsText("If it hangs, stop the run.");
+		assertThat(console.findings()).isEmpty();
+		console.button("Stop run").click();
+		assertThat(console.dialog()).containsText("not interrupted, and still occupies its scheduler thread");
+		console.dialog().getByLabel("Reason").fill("waits for the bank");
+		console.agree("Stop run");
+		assertThat(console.main().locator(".task-outcome")).containsText("The lock is free within");
+		Http.delete(lease);
+	}
+
+	private static void checkRunningNow(ConsolePage console, PlayedTask task) {
+		task.poll();
+		console.button("Run now").click();
+		console.press(console.dialog(), "Run now");
+		JsonNode request = task.accept();
+		Locator outcome = console.main().locator(".task-outcome");
+		assertThat(outcome).containsText(PlayedTask.PROCESS + " has accepted the run. Waiting");
+		task.succeed(request);
+		assertThat(outcome).containsText("succeeded");
+		assertThat(console.row("requested by")).containsText(PlayedTask.PROCESS + " 127.0.0.1:8081");
+		assertThat(console.findings()).isEmpty();
+	}
+
+	private static void checkAuditTrail(ConsolePage console) {
+		console.show("audit?area=TASK");
+		assertThat(console.row("Billing.close").locator(".pill"))
+			.hasText(new String[] { "run requested", "run stopped", "resumed", "paused" });
+		assertThat(console.row("run stopped")).containsText("waits for the bank");
+		assertThat(console.row("forgotten")).hasCount(2);
+		console.row("paused").locator("a").click();
+		assertThat(console.button("Run now")).isVisible();
 	}
 
 	private static void checkLayout(Browser browser, URI server) {
