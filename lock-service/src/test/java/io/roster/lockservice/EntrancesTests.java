@@ -152,7 +152,7 @@ class EntrancesTests {
 		assertLogged("INFO", 403, request(viewer.value(), "PUT", claim, due), log);
 		assertLogged("INFO", 403, request(shipping.value(), "DELETE", claim, ""), log);
 		assertLogged("DEBUG", 200, request("DELETE", claim, ""), log);
-		assertLogged("INFO", 200, request(operator.value(), "DELETE", claim + "?force=true", ""), log);
+		assertLogged("INFO", 200, request(operator.value(), "DELETE", claim + "?force=true&reason=stuck", ""), log);
 
 		String run = path();
 		assertLogged("DEBUG", 200, request("PUT", run, "{\"metadata\":{\"roster.application\":\"billing\"}}"), log);
