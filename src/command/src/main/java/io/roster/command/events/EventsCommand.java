@@ -145,8 +145,10 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		if (name.equals(ZOOKEEPER)) {
 			all.addAll(readElections(api));
 		}
-		all.addAll(readRevocations(api, Api.path("&lock=%s", Locks.storedName(name)) + within));
 		all.addAll(readFailedRuns(api, Api.path("&application=%s", name)));
+		// The audit trail has no filter for the application of a task.
+		String lockFilter = this.hasTasks ? "" : Api.path("&lock=%s", Locks.storedName(name));
+		all.addAll(readAuditTrail(api, lockFilter + within));
 		// During an upgrade, a server may not know the filters yet.
 		all.removeIf((event) -> !event.belongsTo(name));
 		all.addAll(readShareChanges(api, name, all, within));
@@ -182,7 +184,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		List<Event> all = readInstanceEvents(api, within());
 		readChanges(api, within()).forEach((change) -> all.add(toChangeEvent(change)));
 		all.addAll(readElections(api));
-		all.addAll(readRevocations(api, within()));
+		all.addAll(readAuditTrail(api, within()));
 		all.addAll(readFailedRuns(api, ""));
 		return all;
 	}
@@ -205,17 +207,20 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 			.toList();
 	}
 
-	private List<Event> readRevocations(Api api, String filter) {
+	private List<Event> readAuditTrail(Api api, String filter) {
 		List<Event> events = new ArrayList<>();
 		try {
 			api.readPages(Api.AUDIT_TRAIL + filter.replace("%", "%%"), "records", (entry) -> {
 				if (List.of("REVOKED", "FORCED").contains(entry.getString("change"))) {
 					events.add(toRevocationEvent(entry));
 				}
+				else if (entry.isString("task")) {
+					events.add(toTaskActionEvent(entry));
+				}
 			});
 		}
 		catch (Failure ex) {
-			warnOfMissing("revocations", ex);
+			warnOfMissing("actions on tasks and revocations", ex);
 		}
 		return events;
 	}
@@ -282,14 +287,34 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		String role = entry.getString("state", "").equals("WAITING") ? "waiter" : "holder";
 		String owner = entry.getString("owner", entry.getString("lease", entry.getString("node", "?")));
 		String action = entry.getString("change").equals("FORCED") ? "removed by force" : "revoked";
-		String text = role + " " + owner + " " + action;
+		String text = role + " " + owner + " " + action + describeOperator(entry);
+		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text, true, null);
+	}
+
+	/** The field {@code lock} has the name of the task. */
+	private static Event toTaskActionEvent(JsonObject entry) {
+		String task = entry.getString("lock");
+		String action = switch (entry.getString("change")) {
+			case "TASK_RUN" -> "requested";
+			case "TASK_PAUSE" -> "paused";
+			case "TASK_RESUME" -> "resumed";
+			case "TASK_STOP" -> "stopped";
+			case "TASK_FORGET" -> "forgotten";
+			default -> entry.getString("change");
+		};
+		return new Event(Instant.parse(entry.getString("at")), entry.getString("application", task),
+				"task " + task + " " + action + describeOperator(entry));
+	}
+
+	private static String describeOperator(JsonObject entry) {
+		String text = "";
 		if (entry.isString("by")) {
 			text += ", by " + entry.getString("by");
 		}
 		if (entry.isString("reason")) {
 			text += " (" + entry.getString("reason") + ")";
 		}
-		return new Event(Instant.parse(entry.getString("at")), entry.getString("lock"), text, true, null);
+		return text;
 	}
 
 	private static Event toRunEvent(RecordedTask task, ListedRun run) {

@@ -172,10 +172,11 @@ public final class TasksCommand extends Subcommand implements Callable<Integer> 
 
 	@Command(description = "End the pause of a task.",
 			footer = { "", "The task runs at its next due time. Skipped occurrences are not made up for." })
-	void resume(@Parameters(paramLabel = "TASK", description = TASK_HELP) String name) {
+	void resume(@Parameters(paramLabel = "TASK", description = TASK_HELP) String name,
+			@Option(names = "--why", paramLabel = "REASON", description = WHY_HELP) @Nullable String why) {
 		Api api = createApi();
 		RecordedTask found = findOne(api, name);
-		terminal().printJson(api.change("DELETE", found.path() + "/pause", null));
+		terminal().printJson(api.change("DELETE", Api.withReason(found.path() + "/pause", why), null));
 		String text = found.pause().isPresent() ? "Resumed the task %s." : "The task %s is not paused.";
 		terminal().print(Terminal.escape(text.formatted(found.title())));
 	}

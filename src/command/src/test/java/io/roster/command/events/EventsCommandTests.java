@@ -146,8 +146,8 @@ class EventsCommandTests {
 			.endsWith("shop,prod  a: (none) → 1, by ann");
 		assertThat(this.server.calls()).containsExactly("GET /config",
 				"GET /events?limit=1000&after=0&name=shop" + HOUR, "GET /changes?limit=11000&name=shop" + HOUR,
-				AUDIT + "&lock=shop" + HOUR, "GET /lock-service/audit?after=2&lock=shop" + HOUR,
-				RUNS + "&application=shop", "GET /changes?limit=11000&area=LANE" + HOUR);
+				RUNS + "&application=shop", AUDIT + "&lock=shop" + HOUR,
+				"GET /lock-service/audit?after=2&lock=shop" + HOUR, "GET /changes?limit=11000&area=LANE" + HOUR);
 	}
 
 	@Test

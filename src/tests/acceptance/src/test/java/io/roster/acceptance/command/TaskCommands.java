@@ -105,8 +105,9 @@ abstract class TaskCommands extends AbstractCommands {
 		assertThat(ended.code()).isOne();
 		assertThat(this.roster.rows("tasks", "Till.close"))
 			.contains("requested by ann|TIME|120ms|till@vm:7|failed: its transaction was rolled back");
-		assertThat(this.roster.rows("events", "till"))
-			.contains("TIME|till|task Till.close on till@vm:7 failed: its transaction was rolled back");
+		assertThat(this.roster.rows("events", "till")).contains(
+				"TIME|till|task Till.close on till@vm:7 failed: its transaction was rolled back",
+				"TIME|till|task Till.close requested, by ann (is fixed)");
 	}
 
 	@Test
@@ -120,10 +121,13 @@ abstract class TaskCommands extends AbstractCommands {
 		eventually(() -> assertThat(this.roster.rows("tasks", "Garage.wash"))
 			.contains("Paused|since TIME, by ann (no water)"));
 
-		assertThat(this.roster.output("tasks", "resume", "Garage.wash"))
+		assertThat(this.roster.output("tasks", "resume", "Garage.wash", "--why", "it rains"))
 			.startsWith("Resumed the task Garage.wash of garage.");
 		eventually(() -> assertThat(this.roster.output("tasks", "Garage.wash")).doesNotContain("Paused"));
 		assertThat(this.roster.output("tasks", "resume", "Garage.wash")).contains("is not paused");
+		eventually(() -> assertThat(this.roster.rows("events", "garage")).containsExactly("WHEN|NAME|WHAT",
+				"TIME|garage|task Garage.wash paused, by ann (no water)",
+				"TIME|garage|task Garage.wash resumed, by ann (it rains)"));
 	}
 
 	@Test
@@ -141,6 +145,8 @@ abstract class TaskCommands extends AbstractCommands {
 					.isEqualTo("Stopped the run of Well.pump of well that started at TIME on well@vm:7."),
 				(row) -> assertThat(row).startsWith("Its lease "),
 				(row) -> assertThat(row).contains("not interrupted", "still occupies its scheduler thread"));
+		eventually(() -> assertThat(this.roster.rows("events", "well"))
+			.contains("TIME|well|task Well.pump stopped, by ann (hangs)"));
 	}
 
 	@Test
