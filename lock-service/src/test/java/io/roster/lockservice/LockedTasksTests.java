@@ -19,7 +19,7 @@ import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LeaseLimit;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockClientBuilder;
-import io.roster.locks.client.TaskClaims;
+import io.roster.locks.client.task.TaskClaims;
 import io.roster.locks.spring.CurrentLock;
 import io.roster.locks.spring.LockClientAutoConfiguration;
 import io.roster.locks.spring.LockClientBuilderCustomizer;

@@ -98,14 +98,15 @@ class OwnTasksTests {
 	}
 
 	@Test
-	void aDirectCallNeedsBothNamesAndAnOrdinaryMethodOnlyItsOwn() throws InterruptedException {
+	void aDirectCallRespectsKeepAtLeastAndAnOrdinaryMethodDoesNot() throws InterruptedException {
 		Outbox outbox = start("Billing Service").getBean(Outbox.class);
 
 		try (HeldLock unused = this.locks.acquire(this.lock)) {
 			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(outbox::relay);
 		}
 		try (HeldLock unused = this.locks.acquire("Billing+Service:" + this.lock, noWait())) {
-			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(outbox::relay);
+			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(outbox::relay)
+				.withMessageContaining("ifBusy = SKIP");
 			outbox.clear();
 		}
 

@@ -5,13 +5,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
-import io.roster.locks.Mode;
-import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockException;
@@ -96,73 +93,15 @@ class ShedLockTests {
 	}
 
 	@Test
-	void oneInstanceWaitsForTheTaskOfAnotherApplication() {
+	void aTaskHoldsOnlyTheLockOfItsApplication() throws InterruptedException {
 		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
-				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
-			SimpleLock first = lock(new RosterLockProvider(orders), LONG, Duration.ZERO).orElseThrow();
-			var second = CompletableFuture
-				.supplyAsync(() -> lock(new RosterLockProvider(billing), LONG, Duration.ZERO));
-			await().until(() -> replica.queue("billing:" + this.name).json().path("holders").size() == 1);
+				LockClient billing = replica.client(TaskScope.ownedBy("billing"));
+				HeldLock unused = this.client.acquire(this.name)) {
+			SimpleLock first = lock(new RosterLockProvider(orders), LONG, LONG).orElseThrow();
+			lock(new RosterLockProvider(billing), LONG, Duration.ZERO).orElseThrow().unlock();
 			assertThat(lock(new RosterLockProvider(orders), LONG, Duration.ZERO)).isEmpty();
-			assertThat(lock(new RosterLockProvider(billing), LONG, Duration.ZERO)).isEmpty();
-			assertThat(second).isNotDone();
 			first.unlock();
-			second.join().orElseThrow().unlock();
-		}
-	}
 
-	@Test
-	@Tag("slow")
-	void theWaitForAnotherApplicationHasALimit() {
-		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
-				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
-			SimpleLock first = lock(new RosterLockProvider(orders), LONG, Duration.ZERO).orElseThrow();
-			assertThat(lock(new RosterLockProvider(billing), Duration.ofSeconds(2), Duration.ZERO)).isEmpty();
-			first.unlock();
-		}
-	}
-
-	@Test
-	@Tag("slow")
-	void applicationsThatAreDueAtOnceAllRun() {
-		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
-				LockClient billing = replica.client(TaskScope.ownedBy("billing"))) {
-			for (int i = 0; i < 20; i++) {
-				var first = CompletableFuture
-					.runAsync(() -> lock(new RosterLockProvider(orders), LONG, Duration.ZERO).orElseThrow().unlock());
-				lock(new RosterLockProvider(billing), LONG, Duration.ZERO).orElseThrow().unlock();
-				first.join();
-			}
-		}
-	}
-
-	@Test
-	void aTaskAndAReaderExcludeEachOther() throws InterruptedException {
-		AcquireOptions reading = this.client.defaults().withMode(Mode.SHARED).withMaxWait(Duration.ZERO);
-		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"))) {
-			RosterLockProvider provider = new RosterLockProvider(orders);
-			try (HeldLock unused = this.client.acquire(this.name, reading)) {
-				assertThat(lock(provider, LONG, Duration.ZERO)).isEmpty();
-			}
-			SimpleLock lock = lock(provider, LONG, Duration.ZERO).orElseThrow();
-			assertThat(this.client.tryAcquire(this.name, reading)).isEmpty();
-			lock.unlock();
-		}
-	}
-
-	@Test
-	void anOwnTaskExcludesOtherCodeByBothNamesAndKeepsOnlyItsOwn() throws InterruptedException {
-		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"))) {
-			RosterLockProvider provider = new RosterLockProvider(orders);
-			HeldLock request = this.client.acquire(this.name);
-			assertThat(lock(provider, LONG, LONG)).isEmpty();
-			request.close();
-
-			SimpleLock lock = lock(provider, LONG, Duration.ZERO).orElseThrow().extend(LONG, LONG).orElseThrow();
-			assertThat(this.client.tryAcquire(this.name)).isEmpty();
-			lock.unlock();
-
-			assertThat(this.client.tryAcquire(this.name)).isPresent();
 			assertThat(this.client.tryAcquire("orders:" + this.name)).isEmpty();
 		}
 	}

@@ -11,7 +11,7 @@ import java.util.concurrent.Future;
 import java.util.stream.Stream;
 
 import io.roster.locks.client.LockClient;
-import io.roster.locks.client.TaskClaims;
+import io.roster.locks.client.task.TaskClaims;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;

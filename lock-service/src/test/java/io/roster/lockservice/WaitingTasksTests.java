@@ -139,9 +139,9 @@ class WaitingTasksTests {
 	}
 
 	@Test
-	void aRunHoldsBothNamesAndItsCallsReuseThem() throws Exception {
+	void aRunHoldsOnlyItsWrittenLockAndItsCallsReuseIt() throws Exception {
 		beginLongRun(start("shop"));
-		assertThat(queue(this.ownLock).get(0).path("owner")).isEqualTo(queue(this.lock).get(0).path("owner"));
+		this.locks.tryAcquire(this.ownLock).orElseThrow().close();
 		this.mayEnd.complete(true);
 		awaitRuns("slow", "nested", "current " + this.lock);
 	}
@@ -182,24 +182,65 @@ class WaitingTasksTests {
 	}
 
 	@Test
-	void theHolderOfTheWrittenNameCanTakeTheOtherAtAnyTime() throws InterruptedException {
+	void aTaskThatKeepsItsCurrentLockSkipsItsNextOccurrence() throws InterruptedException {
 		var instance = start("shop");
-		try (HeldLock request = this.locks.acquire(this.lock)) {
-			fire(instance, "cron");
-			await().pollInterval(Duration.ofMillis(10)).until(() -> {
-				this.locks.tryAcquire(this.ownLock).orElseThrow().close();
-				return queue(request.lock()).size() == 2;
-			});
-		}
-		awaitRuns("cron");
+		fire(instance, "keeping");
+		fire(instance, "keeping");
+		awaitSkip(instance, Reason.KEPT);
+		this.locks.tryAcquire(this.lock).orElseThrow().close();
 	}
 
 	@Test
-	void aTaskThatKeepsItsCurrentLockSkipsItsNextOccurrence() {
+	void aTaskCanGiveUpItsKeepAtLeast() {
 		var instance = start("shop");
-		fire(instance, "keeping");
-		fire(instance, "keeping");
-		awaitSkip(instance, Reason.BUSY);
+		fire(instance, "relenting");
+		fire(instance, "relenting");
+		awaitRuns("PT30S", "PT30S");
+	}
+
+	@Test
+	void aTaskThatSharesItsLockKeepsTheLockItself() throws InterruptedException {
+		var instance = start("shop", "roster.locks.client.own-tasks=false");
+		fire(instance, "kept");
+		fire(instance, "kept");
+		awaitSkip(instance, Reason.KEPT);
+		assertThat(this.locks.tryAcquire(this.lock)).isEmpty();
+	}
+
+	@Test
+	void aFixedDelayWaitsForAnotherTaskOfAnotherApplication() {
+		var billing = start("billing");
+		beginLongRun(start("shop"), "impatient");
+		fire(billing, "delayed");
+		awaitWaiter(this.lock);
+		this.mayEnd.complete(true);
+		awaitRuns("impatient", "delayed");
+	}
+
+	@Test
+	void anOccurrenceDoesNotStartAfterAnotherInstanceHasClaimedALaterOne() throws InterruptedException {
+		var late = start("shop");
+		scheduler(late).execute(this.mayEnd::join);
+		try (HeldLock request = this.locks.acquire(this.lock)) {
+			fire(late, "cron");
+			awaitWaiter(request.lock());
+		}
+		this.locks.acquire(this.lock).close();
+		fire(startAt(START.plusSeconds(60), "shop"), "cron");
+		awaitRuns("cron");
+		this.mayEnd.complete(true);
+		awaitSkip(late, Reason.LATE);
+		assertThat(this.runs).hasSize(1);
+	}
+
+	@Test
+	void aTaskMayReturnAnInt() throws InterruptedException {
+		var instance = start("shop");
+		try (HeldLock unused = this.locks.acquire(this.lock)) {
+			fire(instance, "counting");
+			assertThatExceptionOfType(LockTimeoutException.class).isThrownBy(instance.getBean(Jobs.class)::counting);
+		}
+		awaitRuns("counting");
 	}
 
 	@Test
@@ -209,7 +250,7 @@ class WaitingTasksTests {
 		fire(second, "slow");
 		fire(second, "slow");
 		awaitSkip(second, Reason.BUSY);
-		assertThat(queue(this.ownLock)).hasSize(1);
+		assertThat(queue(this.lock)).hasSize(1);
 	}
 
 	@Test
@@ -217,7 +258,7 @@ class WaitingTasksTests {
 		var instance = start("shop");
 		fire(instance, "kept");
 		fire(instance, "kept");
-		awaitSkip(instance, Reason.BUSY);
+		awaitSkip(instance, Reason.KEPT);
 		fire(instance, "cron");
 		awaitWaiter(this.ownLock);
 		this.locks.tryAcquire(this.lock).orElseThrow().close();
@@ -440,7 +481,21 @@ class WaitingTasksTests {
 		@Scheduled(cron = EACH_MINUTE)
 		@WithLock("${job}")
 		void keeping() {
-			CurrentLock.get().keepAtLeast(CurrentLock.get().ttl());
+			CurrentLock.get().keepAtLeast(Duration.ofMinutes(10));
+		}
+
+		@Scheduled(cron = EACH_MINUTE)
+		@WithLock(value = "${job}", keepAtLeast = "5m")
+		void relenting() {
+			this.runs.add(CurrentLock.get().ttl().toString());
+			CurrentLock.get().keepAtLeast(Duration.ZERO);
+		}
+
+		@Scheduled(cron = EACH_MINUTE)
+		@WithLock("${job}")
+		int counting() {
+			this.runs.add("counting");
+			return this.runs.size();
 		}
 
 		private void runLong(String task) {

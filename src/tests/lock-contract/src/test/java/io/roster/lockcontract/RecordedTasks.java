@@ -27,6 +27,7 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.transaction.TransactionSystemException;
 import org.springframework.transaction.annotation.EnableTransactionManagement;
 import org.springframework.transaction.annotation.Transactional;
+import org.springframework.transaction.interceptor.TransactionAspectSupport;
 import org.springframework.transaction.support.TransactionSynchronization;
 import org.springframework.transaction.support.TransactionSynchronizationManager;
 
@@ -121,6 +122,13 @@ final class RecordedTasks {
 					throw new TransactionSystemException(SECRET);
 				}
 			});
+		}
+
+		@Scheduled(initialDelay = 0)
+		@WithLock("${lock}-3")
+		@Transactional
+		void rollsBack() {
+			TransactionAspectSupport.currentTransactionStatus().setRollbackOnly();
 		}
 
 	}

@@ -107,6 +107,7 @@ class TaskRunsTests {
 		start(List.of(order, Application.WithTransactions.class, Commits.class));
 
 		awaitResults("Commits.succeeds", "SUCCEEDED");
+		assertThat(awaitResults("Commits.rollsBack", "FAILED").path("reason").asString()).isEqualTo("ROLLED_BACK");
 		JsonNode failed = awaitResults("Commits.fails", "FAILED");
 		if (order == TransactionInsideOfTheLock.class) {
 			assertThat(failed.path("exception").asString()).isEqualTo(TransactionSystemException.class.getName());
@@ -255,7 +256,7 @@ class TaskRunsTests {
 	void aRunThatHangsBeyondItsLongestHoldIsLost() {
 		ConfigurableApplicationContext application = start(List.of(Gated.class), "max-hold=3s");
 
-		awaitResults("Gated.run", "LOST");
+		assertThat(awaitResults("Gated.run", "LOST").path("reason").asString()).isEqualTo("MAX_HOLD");
 
 		assertThat(application.getBean(Work.class).isRunning()).isTrue();
 	}

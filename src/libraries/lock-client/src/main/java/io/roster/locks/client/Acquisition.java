@@ -11,6 +11,7 @@ import java.util.function.Consumer;
 
 import io.roster.locks.AcquireRequest;
 import io.roster.locks.Mode;
+import io.roster.locks.RunLease;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -177,15 +178,8 @@ final class Acquisition {
 			retryWith(this.requests.options().withMode(Mode.EXCLUSIVE));
 			return;
 		}
-		if (response.rejectsMetadata() && this.requests.options().metadata().containsKey(TaskRun.METADATA_KEY)) {
-			retryWith(TaskRun.withoutAnnouncement(this.requests.options()));
-			return;
-		}
-		boolean isTask = this.requests.options().metadata().containsKey(AcquireRequest.APPLICATION);
-		if (isTask && response.rejectsMetadata()) {
-			Map<String, String> metadata = new HashMap<>(this.requests.options().metadata());
-			metadata.remove(AcquireRequest.APPLICATION);
-			retryWith(this.requests.options().withMetadata(metadata));
+		if (response.rejectsMetadata()
+				&& (retryWithout(RunLease.METADATA_KEY) || retryWithout(AcquireRequest.APPLICATION))) {
 			return;
 		}
 		boolean isHeldByOther = isConflict && response.hasProblemType(ServiceResponse.LOCK_HELD);
@@ -194,6 +188,16 @@ final class Acquisition {
 		}
 		this.holdersListener.accept(response.lockHolders());
 		this.result.complete(Optional.empty());
+	}
+
+	/** Returns {@code false} if the metadata has no such entry. */
+	private boolean retryWithout(String key) {
+		Map<String, String> metadata = new HashMap<>(this.requests.options().metadata());
+		if (metadata.remove(key) == null) {
+			return false;
+		}
+		retryWith(this.requests.options().withMetadata(metadata));
+		return true;
 	}
 
 	/**

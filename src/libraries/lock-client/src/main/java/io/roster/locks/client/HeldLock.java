@@ -47,6 +47,9 @@ public sealed class HeldLock implements AutoCloseable permits BorrowedLock {
 	/** The ticker value at which the longest hold ends. The deadline never exceeds it. */
 	private final long holdUntil;
 
+	/** Receives the time of {@link #keepAtLeast}, if this is the lock of a task. */
+	volatile @Nullable Consumer<Duration> keeper;
+
 	// Everything below is guarded by this.
 
 	private final LossListeners listeners;
@@ -374,15 +377,29 @@ public sealed class HeldLock implements AutoCloseable permits BorrowedLock {
 	 * This method only records the time for {@code close()}, and replaces that of an
 	 * earlier call. If the process dies before it closes the lock, the lease expires
 	 * after its TTL.
+	 * <p>
+	 * In a scheduled {@code @WithLock} method, the time replaces the annotation's
+	 * {@code keepAtLeast} instead. It then holds back only the application's tasks, and
+	 * may exceed the TTL, unless applications share their tasks.
 	 * @param time the minimum time to keep the lock, counted from now; at most the TTL
 	 * @throws IllegalArgumentException if the time is longer than the TTL
 	 */
 	public synchronized void keepAtLeast(Duration time) {
+		Consumer<Duration> redirected = this.keeper;
+		if (redirected != null) {
+			redirected.accept(time);
+			return;
+		}
 		if (time.compareTo(ttl()) > 0) {
 			throw new IllegalArgumentException(
 					"lock %s cannot be kept for %s, its TTL is %s".formatted(lock(), time, ttl()));
 		}
 		this.keptUntil = this.requests.now() + time.toNanos();
+	}
+
+	/** Returns a future that completes after the answer, or after 5 s. */
+	CompletableFuture<?> releaseKept() {
+		return this.requests.awaitReleaseAsync(this.requests.releaseInBackground());
 	}
 
 	private synchronized long deadlineToRenew() {

@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import io.roster.locks.LockNames;
 import io.roster.locks.Mode;
 import io.roster.locks.OnDeadlock;
+import io.roster.locks.client.json.Json;
 import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 
+import io.roster.locks.client.json.Json;
+
 /**
  * Checks a duration against the maximum lease duration of the lock service. The check
  * renews a lease that does not exist, and therefore changes nothing.

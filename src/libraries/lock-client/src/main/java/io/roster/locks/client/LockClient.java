@@ -3,7 +3,6 @@ package io.roster.locks.client;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 import java.net.http.HttpClient;
-import java.time.Clock;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -95,7 +94,7 @@ public final class LockClient implements AutoCloseable {
 	 */
 	private final Map<Object, CompletableFuture<?>> releases = new ConcurrentHashMap<>();
 
-	private final RunReports runReports = new RunReports(this, Clock.systemUTC());
+	private final ClientAccess access = new ClientAccess(this);
 
 	private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -308,7 +307,7 @@ public final class LockClient implements AutoCloseable {
 	}
 
 	/** Acquires a lock, and passes the holders of a busy lock to the listener. */
-	Optional<HeldLock> tryAcquire(String lock, AcquireOptions options, Consumer<LockHolders> holdersListener)
+	private Optional<HeldLock> tryAcquire(String lock, AcquireOptions options, Consumer<LockHolders> holdersListener)
 			throws InterruptedException {
 		return intercept(List.of(lock), options,
 				(_) -> awaitAcquisition(startAcquisition(singleLockCalls(lock, options), holdersListener)));
@@ -567,7 +566,7 @@ public final class LockClient implements AutoCloseable {
 				// Listeners are called sequentially, so this task runs after all of them.
 			}, this.threads));
 		}
-		pending.add(this.runReports.flush());
+		pending.add(this.access.flushOutbox());
 		this.threads.close();
 		pending.addAll(this.releases.values());
 		LeaseCalls.awaitRelease(CompletableFuture.allOf(pending.toArray(CompletableFuture[]::new)), "all locks");
@@ -627,8 +626,8 @@ public final class LockClient implements AutoCloseable {
 		return this.replicas;
 	}
 
-	RunReports runReports() {
-		return this.runReports;
+	ClientAccess access() {
+		return this.access;
 	}
 
 	Duration patience() {

@@ -14,8 +14,15 @@ public final class LockRefusedException extends LockException {
 
 	private final int status;
 
+	final String problemType;
+
 	LockRefusedException(int status, String message) {
+		this(status, "", message);
+	}
+
+	LockRefusedException(int status, String problemType, String message) {
 		super(message, null);
+		this.problemType = problemType;
 		this.status = status;
 	}
 

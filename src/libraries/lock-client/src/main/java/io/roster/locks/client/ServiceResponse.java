@@ -10,6 +10,7 @@ import java.util.concurrent.CompletionException;
 
 import io.roster.locks.Holder;
 import io.roster.locks.LeaseState;
+import io.roster.locks.client.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  * unspecified
  * @param proxyHint the {@link ProxyHint} for an error without JSON, and otherwise empty
  */
-record ServiceResponse(int status, Json body, long sentAt, int retryAfter, String proxyHint) {
+record ServiceResponse(int status, Json body, long sentAt, int retryAfter,
+		String proxyHint) implements ClientAccess.Answer {
 
 	static final int OK = 200;
 
@@ -49,16 +51,14 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 
 	static final String REVOKED = "lease-revoked";
 
-	static final String TOO_MANY_TASKS = "too-many-tasks";
-
 	private static final String DEADLOCK = "deadlock";
 
 	/**
 	 * The problem types of 429 responses that are not worth retrying, because every
 	 * replica would return them for a long time.
 	 */
-	private static final Set<String> CAPACITY_PROBLEMS = Set.of("too-many-locks", "too-many-own-locks", TOO_MANY_TASKS,
-			"quota-exceeded");
+	private static final Set<String> CAPACITY_PROBLEMS = Set.of("too-many-locks", "too-many-own-locks",
+			"too-many-tasks", "quota-exceeded");
 
 	ServiceResponse(int status, Json body, long sentAt, int retryAfter) {
 		this(status, body, sentAt, retryAfter, "");
@@ -114,7 +114,8 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 	 * replica. This applies to server errors and to 429 responses, except for those that
 	 * report a lock limit or an exceeded quota.
 	 */
-	boolean isRetryable() {
+	@Override
+	public boolean isRetryable() {
 		return isRetryable(this.status) && CAPACITY_PROBLEMS.stream().noneMatch(this::hasProblemType);
 	}
 
@@ -170,7 +171,8 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 	 * Returns whether the body is a problem detail whose type ends with a colon and the
 	 * given name, regardless of its prefix.
 	 */
-	boolean hasProblemType(String name) {
+	@Override
+	public boolean hasProblemType(String name) {
 		return text("type").endsWith(":" + name);
 	}
 
@@ -179,7 +181,8 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 	 * deadlock, a {@link LockAccessDeniedException} for 401 or 403, and a
 	 * {@link LockRefusedException} otherwise.
 	 */
-	LockException toException() {
+	@Override
+	public LockException toException() {
 		String title = (this.status + " " + text("title")).strip();
 		String message = "the lock service refused with %s: %s".formatted(title, describeRefusal());
 		if (hasProblemType(DEADLOCK)) {
@@ -188,23 +191,18 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 		if (isAccessDenied(this.status)) {
 			return new LockAccessDeniedException(this.status, message);
 		}
-		return new LockRefusedException(this.status, message);
+		return new LockRefusedException(this.status, text("type"), message);
 	}
 
 	/**
 	 * Returns the holders that the refusal of a busy lock, or the end of a wait, names.
 	 */
 	LockHolders lockHolders() {
-		List<Json> listed = holders();
+		List<Json> listed = this.body.field("holders").elements();
 		List<String> owners = listed.stream().map((holder) -> holder.field("owner").text()).toList();
 		String application = text("application");
 		Json first = listed.isEmpty() ? this.body.field("holder") : listed.getFirst();
 		return new LockHolders(owners, application.isEmpty() ? null : application, toHolder(first));
-	}
-
-	/** Returns the holders that the refusal of a busy lock lists. */
-	List<Json> holders() {
-		return this.body.field("holders").elements();
 	}
 
 	private static @Nullable Holder toHolder(Json holder) {
@@ -217,7 +215,8 @@ record ServiceResponse(int status, Json body, long sentAt, int retryAfter, Strin
 	}
 
 	/** Returns whether the metadata of the request exceeds the service's limit. */
-	boolean rejectsMetadata() {
+	@Override
+	public boolean rejectsMetadata() {
 		return this.status == INVALID && text("field").equals("metadata");
 	}
 

@@ -86,10 +86,11 @@ public final class TaskScope {
 	}
 
 	/**
-	 * Returns the name of the lock that a task holds besides the declared one. In a
-	 * shared scope, the two are the same. An application's own lock is
-	 * {@code <application>:<name>}, with the application URL-encoded. If that is too long
-	 * for a lock, a digest replaces its end.
+	 * Returns the name of the lock that a ShedLock task holds, and under which a
+	 * {@code @WithLock} task records its {@code keepAtLeast}. In a shared scope, that is
+	 * the declared name. An application's own lock is {@code <application>:<name>}, with
+	 * the application URL-encoded. If that is too long for a lock, a digest replaces its
+	 * end.
 	 * @param name the name of the lock in the task's declaration
 	 * @return the name at the lock service
 	 */
@@ -98,8 +99,7 @@ public final class TaskScope {
 	}
 
 	/**
-	 * Returns the name of the lock that stores the {@linkplain TaskClaims claims} of a
-	 * task.
+	 * Returns the name of the lock that stores the claims of a task.
 	 * @param task the readable name of the task
 	 * @param hash a number that distinguishes tasks with the same readable name
 	 * @return the name at the lock service
@@ -145,12 +145,10 @@ public final class TaskScope {
 	 */
 	public AcquireOptions describe(AcquireOptions options) {
 		Map<String, String> metadata = new HashMap<>(options.metadata());
-		metadata.putAll(metadata());
+		if (this.application != null) {
+			metadata.put(AcquireRequest.APPLICATION, this.application);
+		}
 		return options.withMetadata(metadata);
-	}
-
-	Map<String, String> metadata() {
-		return (this.application != null) ? Map.of(AcquireRequest.APPLICATION, this.application) : Map.of();
 	}
 
 }

@@ -36,15 +36,6 @@ public final class UnseenLoss {
 		return (loss != null) ? toException(loss, work + " ended") : null;
 	}
 
-	/**
-	 * Returns whether a lock is lost, and its holder has seen that.
-	 * @param lock the lock
-	 * @return whether the holder has seen a loss
-	 */
-	public static boolean isSeen(HeldLock lock) {
-		return lock.loss() != null && lock.unseenLoss() == null;
-	}
-
 	static LeaseLostException toException(LostLock loss, String end) {
 		return new LeaseLostException(("lock %s was lost before %s: %s. The work has run, and nothing was rolled back. "
 				+ "Another holder may have worked at the same time, so check the result before you repeat the work")

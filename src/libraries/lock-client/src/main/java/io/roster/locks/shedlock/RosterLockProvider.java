@@ -6,10 +6,9 @@ import java.util.Objects;
 import java.util.Optional;
 
 import io.roster.locks.client.AcquireOptions;
-import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
-import io.roster.locks.client.TaskRun;
-import io.roster.locks.client.TaskTurn;
+import io.roster.locks.client.LockRefusedException;
+import io.roster.locks.client.task.RunRecord;
 import net.javacrumbs.shedlock.core.ExtensibleLockProvider;
 import net.javacrumbs.shedlock.core.LockConfiguration;
 import net.javacrumbs.shedlock.core.SimpleLock;
@@ -25,9 +24,9 @@ import net.javacrumbs.shedlock.support.LockException;
  * <li>If the task finishes before {@code lockAtLeastFor} has elapsed, the lock remains
  * held until then, even if the process has stopped.
  * <li>If the client's {@linkplain LockClient#taskScope() scope} gives its application its
- * own tasks, that lock is {@code <application>:<name>}. During the run, the task also
- * holds the name itself. While a task of another application holds that name, the task
- * waits, for a third of {@code lockAtMostFor} at most.
+ * own tasks, the lock is {@code <application>:<name>}. It excludes neither other
+ * applications nor {@code @WithLock} methods with the same name.
+ * <li>While an operator has paused the task, its lock is not granted.
  * <li>The lock service keeps the start and the duration of each run. ShedLock does not
  * pass on the result.
  * <li>The clocks of different machines are never compared.
@@ -37,13 +36,6 @@ import net.javacrumbs.shedlock.support.LockException;
  * The locks are not reentrant. This class is thread-safe.
  */
 public final class RosterLockProvider implements ExtensibleLockProvider {
-
-	/**
-	 * The wait must end well before half of {@code lockAtMostFor}. ShedLock's
-	 * {@code KeepAliveLockProvider} first renews a lock that long after the grant, and
-	 * stops if {@code lockAtMostFor} has passed since the request.
-	 */
-	private static final int WAIT_DIVISOR = 3;
 
 	private final LockClient client;
 
@@ -61,14 +53,14 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 	}
 
 	/**
-	 * Acquires the lock of a task if it is currently free, or after the task of another
-	 * application. Blocks until a replica responds, and retries for the
+	 * Acquires the lock of a task if it is currently free. Blocks until a replica
+	 * responds, and retries for the
 	 * {@linkplain io.roster.locks.client.LockClientBuilder#patience patience} of the
 	 * client.
 	 * @param configuration the name of the lock, {@code lockAtMostFor} and
 	 * {@code lockAtLeastFor}
-	 * @return the lock, or empty if the lock is busy or the client is in
-	 * {@linkplain LockClient#standBy() standby mode}
+	 * @return the lock, or empty if the lock is busy, the task is paused, or the client
+	 * is in {@linkplain LockClient#standBy() standby mode}
 	 * @throws io.roster.locks.client.LockException if the lock service rejects the
 	 * request or cannot be reached, in which case ShedLock does not run the task
 	 * @throws IllegalStateException if the task should belong to an application that has
@@ -81,47 +73,27 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 			return Optional.empty();
 		}
 		this.client.taskScope().requireApplication(configuration.getName());
+		String owner = Objects.requireNonNullElse(this.options.owner(), this.client.owner());
+		RunRecord run = RunRecord.withoutResult(this.client, configuration.getName());
 		try {
-			TaskRun run = TaskRun.withoutResult(this.client, configuration.getName());
-			return acquire(configuration, run).map((leases) -> {
-				run.begin(Objects.requireNonNullElse(this.options.owner(), this.client.owner()), leases);
-				return new TaskLock(leases, run, configuration);
+			String name = this.client.taskScope().lockName(configuration.getName());
+			AcquireOptions announced = run.announce(this.options.withTtl(configuration.getLockAtMostFor()));
+			return this.client.tryAcquire(name, announced).map((lease) -> {
+				lease.keepAtLeast(configuration.getLockAtLeastFor());
+				run.begin(owner, List.of(lease));
+				return new TaskLock(lease, run, configuration);
 			});
+		}
+		catch (LockRefusedException ex) {
+			if (!RunRecord.isPaused(ex)) {
+				throw ex;
+			}
+			run.skipped(owner, "PAUSED", null);
+			return Optional.empty();
 		}
 		catch (InterruptedException ex) {
 			Thread.currentThread().interrupt();
 			throw new LockException("interrupted while lock " + configuration.getName() + " was being acquired", ex);
-		}
-	}
-
-	private Optional<List<HeldLock>> acquire(LockConfiguration configuration, TaskRun run) throws InterruptedException {
-		AcquireOptions options = this.options.withTtl(configuration.getLockAtMostFor());
-		String name = configuration.getName();
-		String ownName = this.client.taskScope().lockName(name);
-		Optional<HeldLock> own = this.client.tryAcquire(ownName, run.announce(options));
-		own.ifPresent((lease) -> lease.keepAtLeast(configuration.getLockAtLeastFor()));
-		if (own.isEmpty() || ownName.equals(name)) {
-			return own.map(List::of);
-		}
-		// ShedLock has no claims. The application's lock stays held during the wait, or
-		// all its instances would wait, and then run one after another.
-		Optional<HeldLock> written = Optional.empty();
-		boolean runs = false;
-		try {
-			written = TaskTurn.await(this.client, name, options, options.ttl().dividedBy(WAIT_DIVISOR));
-			if (written.isPresent()) {
-				// The wait must not shorten the time of the run.
-				own.get().renew();
-				runs = true;
-			}
-			return written.map((lease) -> List.of(own.get(), lease));
-		}
-		finally {
-			if (!runs) {
-				written.ifPresent((lease) -> lease.closeAsync().join());
-				own.get().keepAtLeast(Duration.ZERO);
-				own.get().closeAsync().join();
-			}
 		}
 	}
 

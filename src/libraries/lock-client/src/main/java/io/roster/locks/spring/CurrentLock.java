@@ -16,7 +16,8 @@ public final class CurrentLock {
 
 	/**
 	 * Returns the lock of the innermost {@link WithLock} method, or its first lock if the
-	 * method declares several. Do not close the returned lock.
+	 * method declares several. Do not close the returned lock. In a scheduled method,
+	 * {@link HeldLock#keepAtLeast} replaces {@link WithLock#keepAtLeast()} for this run.
 	 * @return the lock, which provides the fencing token
 	 * @throws IllegalStateException if no such method is running on the current thread
 	 */

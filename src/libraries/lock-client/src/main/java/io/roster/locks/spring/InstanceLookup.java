@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-import io.roster.locks.client.TaskRun;
+import io.roster.locks.client.task.RunRecord;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,13 +40,13 @@ final class InstanceLookup {
 			.map((bean) -> new Source(bean, ClassUtils.getMethod(type, "listedAs")));
 	}
 
-	TaskRun.@Nullable Instance find() {
+	RunRecord.@Nullable Instance find() {
 		try {
 			Source found = this.source.obtain().orElse(null);
 			if (found != null && found.method().invoke(found.bean()) instanceof Map<?, ?> names
 					&& names.get("service") instanceof String service
 					&& names.get("endpoint") instanceof String endpoint) {
-				return new TaskRun.Instance(service, endpoint);
+				return new RunRecord.Instance(service, endpoint);
 			}
 		}
 		catch (ReflectiveOperationException | RuntimeException ex) {

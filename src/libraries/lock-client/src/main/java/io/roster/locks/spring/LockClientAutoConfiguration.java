@@ -3,19 +3,18 @@ package io.roster.locks.spring;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
 
-import io.roster.locks.client.TaskScope;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLParameters;
-
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.roster.locks.client.AcquireOptions;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockClientBuilder;
 import io.roster.locks.client.LostLock;
-import io.roster.locks.client.TaskRun;
+import io.roster.locks.client.TaskScope;
+import io.roster.locks.client.task.RunRecord;
 import io.roster.locks.spring.withlock.LockClientPostProcessor;
 import io.roster.locks.spring.withlock.task.LockedTasks;
 import io.roster.ssl.FollowedBundle;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.config.BeanPostProcessor;
@@ -83,7 +82,7 @@ public final class LockClientAutoConfiguration {
 			customizer.customize(builder);
 		}
 		LockClient client = builder.build();
-		TaskRun.nameInstance(client, new InstanceLookup(context)::find);
+		RunRecord.nameInstance(client, new InstanceLookup(context)::find);
 		return client;
 	}
 

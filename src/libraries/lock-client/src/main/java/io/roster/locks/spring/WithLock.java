@@ -44,8 +44,9 @@ import org.springframework.aot.hint.annotation.Reflective;
  * If the method is also {@code @Scheduled} with a cron expression or a fixed rate, each
  * occurrence is identified by its due time and claimed by one instance. The other
  * instances skip that occurrence. Each application has its own tasks, unless
- * {@code roster.locks.client.own-tasks} is {@code false}. A scheduled method holds each
- * lock under two names: the written one, and {@code <application>:<name>}.
+ * {@code roster.locks.client.own-tasks} is {@code false}. Tasks of different applications
+ * that use the same lock name take turns. An occurrence never starts after a later one
+ * has fired or been claimed. Operators can run, pause and stop such a task.
  */
 @Documented
 @Reflective
@@ -67,7 +68,7 @@ public @interface WithLock {
 	 * {@code roster.locks.client.wait}. A claimed occurrence of a {@code @Scheduled}
 	 * method waits until the next one is due, without a thread, unless {@link #ifBusy()}
 	 * is {@code FAIL}. Other calls of such a method do not wait by default. Every
-	 * occurrence waits for the same task of another application.
+	 * occurrence waits for a task of another application.
 	 * @return a duration or a property placeholder
 	 */
 	String maxWait() default "";
@@ -111,7 +112,9 @@ public @interface WithLock {
 	 * earlier. There is no minimum by default. The value must not exceed
 	 * {@code roster.locks.max-ttl}, which defaults to 24 h. For a scheduled task, a value
 	 * that is no longer than the task's interval is shortened as needed to end before the
-	 * next occurrence. A task keeps only {@code <application>:<name>}.
+	 * next occurrence. A task releases its lock when it ends, and the time holds back
+	 * only the application's scheduled methods with that lock name, unless applications
+	 * share their tasks. A run that an operator has requested ignores it.
 	 * @return a duration or a property placeholder
 	 */
 	String keepAtLeast() default "";

@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.concurrent.CountDownLatch;
 
 import com.sun.net.httpserver.HttpExchange;
+import io.roster.locks.client.json.Json;
+import io.roster.locks.client.task.RunRecord;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -76,7 +78,7 @@ class RunReportsTests {
 	}
 
 	private static void skip(LockClient client, String task) {
-		TaskRun.withoutResult(client, task).skipped("billing", "LATE", null);
+		RunRecord.withoutResult(client, task).skipped("billing", "LATE", null);
 	}
 
 	private static List<String> names(ScriptedReplica replica) {

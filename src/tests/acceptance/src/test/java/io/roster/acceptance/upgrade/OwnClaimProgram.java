@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 
 import io.roster.locks.client.LockClient;
-import io.roster.locks.client.TaskClaims;
 import io.roster.locks.client.TaskScope;
 
 /**
@@ -25,12 +24,12 @@ public final class OwnClaimProgram {
 	 * Runs the program.
 	 * @param args the URL of the lock service, and the due times
 	 */
-	public static void main(String[] args) throws InterruptedException {
+	public static void main(String[] args) throws ReflectiveOperationException {
 		TaskScope scope = TaskScope.ownedBy("shop");
 		String task = scope.claimName("Subscriptions.charge", 0x5f0c7c2e);
 		try (LockClient client = LockClient.builder().urls(List.of(URI.create(args[0]))).taskScope(scope).build()) {
 			for (String due : List.of(args).subList(1, args.length)) {
-				System.out.println(ClaimProgram.RESULT + TaskClaims.claim(client, task, Instant.parse(due)));
+				System.out.println(ClaimProgram.RESULT + ClaimProgram.claim(client, task, Instant.parse(due)));
 			}
 		}
 	}

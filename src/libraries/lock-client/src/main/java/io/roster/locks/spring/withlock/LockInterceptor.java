@@ -1,5 +1,6 @@
 package io.roster.locks.spring.withlock;
 
+import java.lang.reflect.Array;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -20,9 +21,9 @@ import io.roster.locks.client.LockException;
 import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.spring.withlock.method.LockAnnotation;
 import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.spring.withlock.task.BoundOccurrence;
 import io.roster.locks.spring.withlock.task.CallOrigin;
 import io.roster.locks.spring.withlock.task.LockedTasks;
-import io.roster.locks.spring.withlock.task.Occurrence;
 import io.roster.locks.spring.withlock.task.TaskDetector;
 import io.roster.locks.spring.withlock.task.TaskLocks;
 import org.aopalliance.intercept.MethodInterceptor;
@@ -167,31 +168,28 @@ public final class LockInterceptor implements MethodInterceptor {
 		if (!method.isScheduled()) {
 			return new LockedCall(method, names, null, null, false, this.runningCalls.get(), this.observations.get());
 		}
-		String beanName = CallOrigin.beanNameOf(invocation);
-		TaskLocks locks = this.tasks.get().locksOf(client, method.method(), beanName, names);
-		boolean isFirstTaskAttempt = origin.isTask && origin.beginAttempt();
-		Occurrence occurrence = bindOccurrence(method, beanName, origin, locks);
-		if (occurrence != null && !occurrence.claim()) {
-			return null;
-		}
-		return new LockedCall(method, locks.names(), locks, occurrence, isFirstTaskAttempt, this.runningCalls.get(),
-				this.observations.get());
+		return prepareTaskCall(method, names, CallOrigin.beanNameOf(invocation), origin);
 	}
 
-	/**
-	 * Returns {@code null} if there is no occurrence or the method is merely called by
-	 * the task. The first binding determines the name under which an occurrence is
-	 * claimed.
-	 */
-	private @Nullable Occurrence bindOccurrence(LockedMethod method, String beanName, CallOrigin origin,
-			TaskLocks locks) {
-		Occurrence occurrence = origin.occurrence;
-		if (occurrence == null || LockedCall.findCurrent() != null) {
+	private @Nullable LockedCall prepareTaskCall(LockedMethod method, List<String> names, String beanName,
+			CallOrigin origin) throws InterruptedException {
+		RunningCalls calls = this.runningCalls.get();
+		boolean isFirstTaskAttempt = origin.isTask && origin.beginAttempt();
+		BoundOccurrence binding = null;
+		if (origin.occurrence != null && LockedCall.findCurrent() == null) {
+			binding = this.tasks.get().bind(origin.occurrence, calls.client, method, beanName, names);
+		}
+		if (binding == null) {
+			// Other code uses the result, so it must not get a zero for a skipped call.
+			TaskLocks locks = this.tasks.get().locksOf(calls.client, method, beanName, names);
+			return new LockedCall(method, names, locks, null, isFirstTaskAttempt && !method.returnsPrimitive(), calls,
+					this.observations.get());
+		}
+		if (!binding.occurrence().claim()) {
 			return null;
 		}
-		boolean isTaskMethod = occurrence.bind(method, beanName, locks, this.runningCalls.get().client,
-				this.tasks.get());
-		return isTaskMethod ? occurrence : null;
+		return new LockedCall(method, names, binding.locks(), binding, isFirstTaskAttempt, calls,
+				this.observations.get());
 	}
 
 	private void warnIfMayRunInEveryInstance(LockedMethod method, CallOrigin origin) {
@@ -210,7 +208,7 @@ public final class LockInterceptor implements MethodInterceptor {
 		if (attempt.getUserAttribute(LOSS_ATTRIBUTE) instanceof LeaseLostException earlierLoss) {
 			throw earlierLoss;
 		}
-		Object skippedResult = (method.resultType() == Optional.class) ? Optional.empty() : null;
+		Object skippedResult = skippedResultOf(method);
 		LockedCall call = prepareCall(method, invocation);
 		if (call == null) {
 			return skippedResult;
@@ -241,6 +239,14 @@ public final class LockInterceptor implements MethodInterceptor {
 				call.end().join();
 			}
 		}
+	}
+
+	/** A proxy rejects {@code null} for a primitive, which the scheduler ignores. */
+	private static @Nullable Object skippedResultOf(LockedMethod method) {
+		if (method.returnsPrimitive()) {
+			return Array.get(Array.newInstance(method.resultType(), 1), 0);
+		}
+		return (method.resultType() == Optional.class) ? Optional.empty() : null;
 	}
 
 	/**

@@ -16,7 +16,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 import io.micrometer.observation.Observation;
@@ -31,9 +31,10 @@ import io.roster.locks.client.LockTimeoutException;
 import io.roster.locks.client.LockUnavailableException;
 import io.roster.locks.client.NestedHold;
 import io.roster.locks.client.UnseenLoss;
+import io.roster.locks.client.task.RunRecord;
 import io.roster.locks.client.thread.Timeouts;
 import io.roster.locks.spring.withlock.method.LockedMethod;
-import io.roster.locks.spring.withlock.task.Occurrence;
+import io.roster.locks.spring.withlock.task.BoundOccurrence;
 import io.roster.locks.spring.withlock.task.SkippedOccurrences.Reason;
 import io.roster.locks.spring.withlock.task.TaskLocks;
 import org.aopalliance.intercept.MethodInvocation;
@@ -72,7 +73,7 @@ public final class LockedCall {
 	private final @Nullable TaskLocks taskLocks;
 
 	/** The occurrence, if the scheduler has called this method. */
-	private final @Nullable Occurrence occurrence;
+	private final @Nullable BoundOccurrence binding;
 
 	/** Whether this call is the first attempt to run a task. */
 	private final boolean isFirstTaskAttempt;
@@ -104,6 +105,8 @@ public final class LockedCall {
 
 	private volatile long grantNumber;
 
+	private volatile boolean hasProceeded;
+
 	/** Whether the work is in a transaction that checks the locks before it commits. */
 	private volatile boolean isCheckedAtCommit;
 
@@ -118,20 +121,21 @@ public final class LockedCall {
 	 * Creates a call with a unique owner name, made of the client's owner, the name of
 	 * the method or task, and a sequence number. Does not acquire any lock yet.
 	 */
-	LockedCall(LockedMethod method, List<String> names, @Nullable TaskLocks taskLocks, @Nullable Occurrence occurrence,
-			boolean isFirstTaskAttempt, RunningCalls runningCalls, ObservationRegistry observations) {
+	LockedCall(LockedMethod method, List<String> names, @Nullable TaskLocks taskLocks,
+			@Nullable BoundOccurrence binding, boolean isFirstTaskAttempt, RunningCalls runningCalls,
+			ObservationRegistry observations) {
 		this.method = method;
 		this.names = names;
 		this.taskLocks = taskLocks;
-		this.occurrence = occurrence;
-		this.run = new RunRecorder(occurrence);
+		this.binding = binding;
+		this.run = new RunRecorder(binding);
 		this.isFirstTaskAttempt = isFirstTaskAttempt;
 		this.lastHolder = (taskLocks != null) ? taskLocks.lastHolder() : new LastHolder();
 		this.runningCalls = runningCalls;
 		this.observations = observations;
 		String caller = (taskLocks != null) ? taskLocks.task() : method.method().getName();
 		String newOwner = runningCalls.client.owner() + "/" + caller + "#" + OWNER_COUNTER.incrementAndGet();
-		this.owner = (occurrence != null) ? occurrence.agreeOnOwner(newOwner) : newOwner;
+		this.owner = (binding != null) ? binding.agreeOnOwner(newOwner) : newOwner;
 	}
 
 	/**
@@ -214,13 +218,20 @@ public final class LockedCall {
 			}
 			return awaitTurn(queuesToJoin, options.maxWait());
 		});
-		return ready.handle((mayRun, failure) -> {
+		return ready.thenCompose((isReady) -> {
+			if (!isReady) {
+				return CompletableFuture.completedFuture(Admission.BUSY);
+			}
+			return startOccurrence();
+		}).handle((admission, failure) -> {
 			if (failure != null) {
 				onFailure(Objects.requireNonNullElse(failure.getCause(), failure));
 				return false;
 			}
-			if (!mayRun) {
+			if (admission == Admission.BUSY) {
 				onNotGranted(options);
+			}
+			if (admission != Admission.GRANTED) {
 				return false;
 			}
 			// A lock may have been lost while earlier calls had their turn.
@@ -228,6 +239,13 @@ public final class LockedCall {
 			limitReusedLocks(missingNames);
 			return true;
 		});
+	}
+
+	private CompletableFuture<Admission> startOccurrence() {
+		if (this.binding == null) {
+			return CompletableFuture.completedFuture(Admission.GRANTED);
+		}
+		return this.binding.occurrence().start().thenApply((starts) -> starts ? Admission.GRANTED : Admission.TOO_LATE);
 	}
 
 	/** The options of a reused lock are those of the call that has acquired it. */
@@ -260,9 +278,13 @@ public final class LockedCall {
 	}
 
 	private void onFailure(Throwable failure) {
+		if (this.binding != null && RunRecord.isPaused(failure)) {
+			this.binding.occurrence().skip(Reason.PAUSED, "it is paused");
+			return;
+		}
 		boolean isUnanswered = failure instanceof LockUnavailableException || failure instanceof TimeoutException;
-		if (this.occurrence != null && this.isFirstTaskAttempt && isUnanswered) {
-			this.occurrence.postpone(failure);
+		if (isUnanswered && this.binding != null && this.isFirstTaskAttempt
+				&& this.binding.occurrence().postpone(failure)) {
 			return;
 		}
 		reportSkip(Reason.FAILED, failure.toString());
@@ -274,21 +296,25 @@ public final class LockedCall {
 			reportSkip(Reason.STOPPED, "the wait for its lock was cancelled");
 			return;
 		}
-		if (this.occurrence != null && this.taskLocks != null && this.isFirstTaskAttempt
-				&& this.occurrence.waitForLocks(options, this.taskLocks.isBehindOtherApplication())) {
+		if (this.binding != null && this.isFirstTaskAttempt && this.binding.waitForLocks(options)) {
 			return;
 		}
 		String message = this.lastHolder.addTo("lock %s of %s was not free within %s"
 			.formatted(String.join(", ", this.names), this.method, options.maxWait()));
 		reportSkip(Reason.BUSY, message);
-		if (!this.method.skipsIfBusy(this.isFirstTaskAttempt)) {
-			throw new LockTimeoutException(message);
+		if (this.method.skipsIfBusy(this.isFirstTaskAttempt)) {
+			return;
 		}
+		if (this.taskLocks != null && this.binding == null) {
+			message += ". Only the scheduler's calls of a task are skipped. To skip other calls too, "
+					+ "such as that of an event listener, set ifBusy = SKIP";
+		}
+		throw new LockTimeoutException(message);
 	}
 
 	private void reportSkip(Reason reason, String detail) {
-		if (this.occurrence != null && this.isFirstTaskAttempt) {
-			this.occurrence.reportSkipped(reason, detail);
+		if (this.binding != null && this.isFirstTaskAttempt) {
+			this.binding.occurrence().skip(reason, detail);
 		}
 	}
 
@@ -298,8 +324,8 @@ public final class LockedCall {
 	 * service becomes unreachable.
 	 */
 	boolean await(CompletableFuture<Boolean> mayRun) throws InterruptedException, ExecutionException {
-		if (this.occurrence != null && this.isFirstTaskAttempt) {
-			boolean isCompleted = this.occurrence.awaitWhileReachable(mayRun, Instant.MAX);
+		if (this.binding != null && this.isFirstTaskAttempt && this.binding.occurrence().canBeDeferred()) {
+			boolean isCompleted = this.binding.awaitWhileReachable(mayRun, Instant.MAX);
 			if (!isCompleted) {
 				abandonAcquisition();
 			}
@@ -389,26 +415,15 @@ public final class LockedCall {
 	 * Completes with {@code false} if the locks are busy or the request is cancelled.
 	 */
 	private CompletableFuture<Boolean> acquire(List<String> missingNames, AcquireOptions options) {
-		LockClient client = this.runningCalls.client;
+		CompletableFuture<Optional<HeldLock>> request;
 		if (this.taskLocks != null) {
-			return awaitGrant(requestForTask(this.taskLocks, missingNames, options), Function.identity(), missingNames,
-					options);
+			Supplier<Duration> keepAtLeast = (this.binding != null) ? this.binding::keepAtLeast
+					: this.method::keepAtLeast;
+			request = this.taskLocks.acquire(missingNames, options, keepAtLeast);
 		}
-		return awaitGrant(this.lastHolder.tryAcquireAsync(client, missingNames, options), List::of, missingNames,
-				options);
-	}
-
-	private CompletableFuture<Optional<List<HeldLock>>> requestForTask(TaskLocks task, List<String> missingNames,
-			AcquireOptions options) {
-		List<HeldLock> leases = (this.occurrence != null) ? this.occurrence.takeGrant() : null;
-		if (leases != null) {
-			return CompletableFuture.completedFuture(Optional.of(leases));
+		else {
+			request = this.lastHolder.tryAcquireAsync(this.runningCalls.client, missingNames, options);
 		}
-		return task.acquire(missingNames, options);
-	}
-
-	private <T> CompletableFuture<Boolean> awaitGrant(CompletableFuture<Optional<T>> request,
-			Function<T, List<HeldLock>> leases, List<String> missingNames, AcquireOptions options) {
 		this.acquisition = request;
 		Observation waitObservation = createObservation(WAIT_OBSERVATION, missingNames, "failed").start();
 		// Create the observation here, because the thread that starts it has no access to
@@ -426,12 +441,7 @@ public final class LockedCall {
 				waitObservation.lowCardinalityKeyValue("outcome", "busy").stop();
 				return false;
 			}
-			// The two leases of a task count as one hold.
-			Observation hold = holdObservation.start();
-			for (HeldLock lease : leases.apply(lock.get())) {
-				recordGrant(new CountedLock(this.runningCalls.client, lease, options, hold));
-				hold = Observation.NOOP;
-			}
+			recordGrant(new CountedLock(this.runningCalls.client, lock.get(), options, holdObservation.start()));
 			waitObservation.lowCardinalityKeyValue("outcome", "granted").stop();
 			return true;
 		});
@@ -451,13 +461,7 @@ public final class LockedCall {
 		this.grantNumber = hold.grantNumber;
 		this.runningCalls.track(hold);
 		hold.retainForFurtherNames();
-		if (this.taskLocks != null && !this.taskLocks.isKept(hold.lock)) {
-			return;
-		}
-		if (this.occurrence != null) {
-			hold.lock.keepAtLeast(this.occurrence.keepAtLeast());
-		}
-		else {
+		if (this.taskLocks == null) {
 			hold.lock.keepAtLeast(this.method.keepAtLeast());
 		}
 	}
@@ -468,6 +472,7 @@ public final class LockedCall {
 	 * its proxy has returned.
 	 */
 	@Nullable Object proceed(MethodInvocation invocation) throws Throwable {
+		this.hasProceeded = true;
 		this.run.begin(this.owner, this.locks.values());
 		LockedCall previousCall = CURRENT.get();
 		CURRENT.set(this);
@@ -491,13 +496,9 @@ public final class LockedCall {
 	 * Gives the method's code the held lock for the first name in the annotation.
 	 */
 	public HeldLock firstLock() {
-		CountedLock first = firstCountedLock();
+		CountedLock first = Objects.requireNonNull(this.locks.get(this.names.getFirst())).countedLock;
 		first.isGivenOut = true;
 		return first.lock;
-	}
-
-	private CountedLock firstCountedLock() {
-		return Objects.requireNonNull(this.locks.get(this.names.getFirst())).countedLock;
 	}
 
 	/**
@@ -520,11 +521,6 @@ public final class LockedCall {
 	 * @return the exception for a lost lock whose loss the work has not seen, if any
 	 */
 	@Nullable LeaseLostException findUnseenLoss() {
-		CountedLock first = firstCountedLock();
-		if (this.taskLocks != null && first.isGivenOut && UnseenLoss.isSeen(first.lock)) {
-			// A task has a second lease, which its code cannot ask.
-			return null;
-		}
 		if (this.isCheckedAtCommit) {
 			return null;
 		}
@@ -561,7 +557,23 @@ public final class LockedCall {
 		if (!this.acquisition.isDone()) {
 			this.acquisition.cancel(true);
 		}
-		return this.granted.handle((_, _) -> this.locks.values()).thenCompose(CountedLock::releaseAll);
+		return this.granted.exceptionally((_) -> false)
+			.thenCompose(this::settleKeepAtLeast)
+			.thenCompose((_) -> CountedLock.releaseAll(this.locks.values()));
+	}
+
+	/** The next holder of a task's lock must find its final {@code keepAtLeast}. */
+	private CompletableFuture<?> settleKeepAtLeast(boolean wasGranted) {
+		if (this.taskLocks == null || !wasGranted) {
+			return CompletableFuture.completedFuture(null);
+		}
+		return this.taskLocks.settle(this.hasProceeded);
+	}
+
+	private enum Admission {
+
+		GRANTED, BUSY, TOO_LATE
+
 	}
 
 }

@@ -39,6 +39,9 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 				.orElseGet(ReactiveTransactionHolds::new);
 			transaction.registerSynchronization(synchronization);
 			call.setCheckedAtCommit(true);
+			if (call.run.isRecording()) {
+				transaction.registerSynchronization(new RollbackWatch(call.run));
+			}
 			for (Map.Entry<String, CountedLock> entry : call.getSortedLocks().entrySet()) {
 				synchronization.retainedLocks.computeIfAbsent(entry.getKey(),
 						(_) -> entry.getValue().retainForTransaction(call.ended));
@@ -81,6 +84,16 @@ final class ReactiveTransactionHolds implements TransactionSynchronization {
 	@Override
 	public Mono<Void> afterCompletion(int status) {
 		return Mono.fromFuture(() -> CountedLock.releaseAll(this.retainedLocks.values()), true);
+	}
+
+	/** Tells the run of a task about a rollback, which need not come with an error. */
+	private record RollbackWatch(RunRecorder run) implements TransactionSynchronization {
+
+		@Override
+		public Mono<Void> afterCompletion(int status) {
+			return (status == STATUS_COMMITTED) ? Mono.empty() : Mono.fromRunnable(this.run::markRolledBack);
+		}
+
 	}
 
 }

@@ -6,8 +6,8 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Future;
 
 import io.roster.locks.client.AcquireOptions;
-import io.roster.locks.client.TaskRun;
-import io.roster.locks.spring.withlock.task.Occurrence;
+import io.roster.locks.client.task.RunRecord;
+import io.roster.locks.spring.withlock.task.BoundOccurrence;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.transaction.support.TransactionSynchronization;
@@ -19,14 +19,16 @@ import org.springframework.transaction.support.TransactionSynchronizationManager
  */
 final class RunRecorder {
 
-	private final @Nullable Occurrence occurrence;
+	private final @Nullable BoundOccurrence occurrence;
 
-	private @Nullable TaskRun run;
+	private @Nullable RunRecord run;
 
 	/** A cancellation can end a call just before its method would begin. */
 	private boolean hasEnded;
 
-	RunRecorder(@Nullable Occurrence occurrence) {
+	private boolean isRolledBack;
+
+	RunRecorder(@Nullable BoundOccurrence occurrence) {
 		this.occurrence = occurrence;
 	}
 
@@ -40,6 +42,21 @@ final class RunRecorder {
 			this.run = this.occurrence.takeRun();
 			this.run.begin(owner, locks.stream().map((queue) -> queue.countedLock.lock).distinct().toList());
 		}
+	}
+
+	boolean isRecording() {
+		return this.occurrence != null;
+	}
+
+	/** Follows the current transaction, which may roll back without an exception. */
+	void watchTransaction() {
+		if (isRecording() && TransactionHolds.isInTransaction()) {
+			MethodTransaction.reportTo(this);
+		}
+	}
+
+	synchronized void markRolledBack() {
+		this.isRolledBack = true;
 	}
 
 	/** Ends the run of a method that has returned on the current thread. */
@@ -69,7 +86,10 @@ final class RunRecorder {
 		if (this.run == null) {
 			return;
 		}
-		if (failure == null) {
+		if (failure == null && this.isRolledBack) {
+			this.run.rolledBack();
+		}
+		else if (failure == null) {
 			this.run.succeeded();
 		}
 		else if (failure instanceof CompletionException && failure.getCause() != null) {
@@ -80,10 +100,26 @@ final class RunRecorder {
 		}
 	}
 
-	/** A transaction whose advice runs outside of the lock, so its commit is to come. */
-	private record EnclosingTransaction(TaskRun run) implements TransactionSynchronization {
+	/** The transaction in which the method runs. */
+	private record MethodTransaction(RunRecorder recorder) implements TransactionSynchronization {
 
-		static void decideResultOf(TaskRun run) {
+		static void reportTo(RunRecorder recorder) {
+			TransactionSynchronizationManager.registerSynchronization(new MethodTransaction(recorder));
+		}
+
+		@Override
+		public void afterCompletion(int status) {
+			if (status != STATUS_COMMITTED) {
+				this.recorder.markRolledBack();
+			}
+		}
+
+	}
+
+	/** A transaction whose advice runs outside of the lock, so its commit is to come. */
+	private record EnclosingTransaction(RunRecord run) implements TransactionSynchronization {
+
+		static void decideResultOf(RunRecord run) {
 			TransactionSynchronizationManager.registerSynchronization(new EnclosingTransaction(run));
 		}
 
@@ -93,7 +129,7 @@ final class RunRecorder {
 				this.run.succeeded();
 			}
 			else {
-				this.run.failed(null);
+				this.run.rolledBack();
 			}
 		}
 

@@ -12,6 +12,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 import io.roster.locks.RunLease;
+import io.roster.locks.client.ClientAccess;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.thread.DaemonThreads;
 import io.roster.locks.client.thread.Timeouts;
@@ -103,6 +104,7 @@ public final class RunningCalls implements AutoCloseable {
 		for (CountedLock countedLock : this.heldLocks) {
 			log.warn("The application is stopping while work under lock {} is still running. The lock is kept for {}",
 					countedLock.lock.lock(), countedLock.lock.ttl());
+			ClientAccess.redirectKeepAtLeast(countedLock.lock, null);
 			countedLock.lock.keepAtLeast(countedLock.lock.ttl());
 		}
 	}

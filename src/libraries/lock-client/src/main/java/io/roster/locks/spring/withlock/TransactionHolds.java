@@ -80,6 +80,7 @@ final class TransactionHolds implements MethodInterceptor {
 		}
 		if (HAS_TRANSACTIONS) {
 			OpenTransaction.enlistCall(call);
+			call.run.watchTransaction();
 		}
 		boolean hasNewLock = call.grantNumber() > 0;
 		if (HAS_MYBATIS && hasNewLock) {

@@ -130,9 +130,8 @@ public final class LockedMethod {
 		if (shared) {
 			require(this.templates.size() == 1, "several locks at once are always exclusive");
 		}
-		if (skipsIfBusy(this.isScheduled)) {
-			require(!returnType.isPrimitive() || returnType == void.class,
-					"a skipped call has no " + returnType + " to return");
+		if (skipsIfBusy(false)) {
+			require(!returnsPrimitive(), "a skipped call has no " + returnType + " to return");
 		}
 		if (Future.class.isAssignableFrom(returnType)) {
 			require(returnType == CompletableFuture.class || isAsync(), "the completion of a "
@@ -186,12 +185,12 @@ public final class LockedMethod {
 
 	/**
 	 * Returns the options for acquiring the locks, combining the annotation with the
-	 * given defaults. The lease is always renewed, and its TTL is no shorter than
-	 * {@code keepAtLeast}.
+	 * given defaults. The lease is always renewed. Its TTL is no shorter than
+	 * {@code keepAtLeast}, except for a task, which records that time separately.
 	 */
 	public AcquireOptions createOptions(AcquireOptions defaults, String owner) {
 		Duration ttl = defaults.ttl();
-		if (this.keepAtLeast.compareTo(ttl) > 0) {
+		if (!this.isScheduled && this.keepAtLeast.compareTo(ttl) > 0) {
 			ttl = this.keepAtLeast;
 		}
 		Duration wait = Objects.requireNonNullElse(this.maxWait, defaults.maxWait());
@@ -241,6 +240,11 @@ public final class LockedMethod {
 	 */
 	public Class<?> resultType() {
 		return this.method.getReturnType();
+	}
+
+	/** Returns whether the result is a value that cannot be {@code null}. */
+	public boolean returnsPrimitive() {
+		return resultType().isPrimitive() && resultType() != void.class;
 	}
 
 	public Method method() {

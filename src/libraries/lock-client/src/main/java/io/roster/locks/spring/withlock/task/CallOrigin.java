@@ -37,8 +37,12 @@ public final class CallOrigin {
 	private final AtomicBoolean attempted = new AtomicBoolean();
 
 	private CallOrigin(MethodInvocation invocation, TaskDetector detector) {
-		this.occurrence = CURRENT_OCCURRENCE.get();
+		this.occurrence = currentOccurrence();
 		this.isTask = this.occurrence != null || detector.isCalledByTask(invocation);
+	}
+
+	static @Nullable Occurrence currentOccurrence() {
+		return CURRENT_OCCURRENCE.get();
 	}
 
 	/**

@@ -29,11 +29,6 @@ record DueTime(Instant instant, @Nullable Instant next, Duration rate, Instant w
 	 */
 	private static final Duration EXPIRY_DELAY = Duration.ofSeconds(2);
 
-	/** Returns {@code null} for a cron task, which has no periods. */
-	@Nullable Instant endOfNextPeriod() {
-		return this.rate.isZero() ? null : this.instant.plus(this.rate.multipliedBy(2));
-	}
-
 	/**
 	 * Returns {@code keepAtLeast}, shortened if necessary so that it ends
 	 * {@link #EXPIRY_DELAY} before the next occurrence, but never below zero. A duration

@@ -4,112 +4,107 @@ import java.time.Instant;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.Lock;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Supplier;
 
 import io.roster.locks.client.thread.DaemonThreads;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 import org.springframework.scheduling.SchedulingAwareRunnable;
 import org.springframework.scheduling.TaskScheduler;
 
 /**
  * A wrapper around the runnable of a scheduled {@code @WithLock} method. Creates an
- * {@link Occurrence} for each run and binds it to the running thread.
+ * {@link Occurrence} each time the scheduler fires, and binds it to the running thread.
+ * Only the latest occurrence can be pending, so nothing queues behind a run that hangs.
  */
 final class LockedTask implements SchedulingAwareRunnable {
+
+	private static final Logger log = LoggerFactory.getLogger(LockedTask.class);
 
 	/**
 	 * The executor on which occurrences wait for the lock service. Its single thread
 	 * terminates after 10 seconds of idleness.
 	 */
-	final Executor claimExecutor;
+	final Executor claimExecutor = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
+			new DaemonThreads("roster-task-claims"));
 
 	private final Runnable work;
+
+	private final Schedule schedule;
 
 	private final Supplier<@Nullable DueTime> dueTimes;
 
 	private final TaskScheduler scheduler;
 
-	/**
-	 * The lock that prevents a resumed run, which takes the write lock, from overlapping
-	 * any other run. Regular runs take the read lock, so the scheduler decides whether
-	 * they overlap.
-	 */
-	private final ReadWriteLock runLock = new ReentrantReadWriteLock();
+	private volatile @Nullable Occurrence latest;
 
-	private volatile @Nullable Occurrence latestOccurrence;
+	private volatile @Nullable Future<?> future;
 
-	private volatile @Nullable Future<?> schedule;
-
-	LockedTask(Runnable work, Supplier<@Nullable DueTime> dueTimes, TaskScheduler scheduler) {
+	LockedTask(Runnable work, Schedule schedule, Supplier<@Nullable DueTime> dueTimes, TaskScheduler scheduler) {
 		this.work = work;
+		this.schedule = schedule;
 		this.dueTimes = dueTimes;
 		this.scheduler = scheduler;
-		this.claimExecutor = new ThreadPoolExecutor(0, 1, 10, TimeUnit.SECONDS, new LinkedBlockingQueue<>(),
-				new DaemonThreads("roster-task-claims"));
 	}
 
-	/**
-	 * Stores the future that the scheduler returned for this task, which is used to
-	 * detect cancellation.
-	 */
-	void setSchedule(@Nullable Future<?> schedule) {
-		this.schedule = schedule;
+	Schedule schedule() {
+		return this.schedule;
+	}
+
+	/** Stores the future that the scheduler has returned, which shows a cancellation. */
+	void setFuture(@Nullable Future<?> future) {
+		this.future = future;
 	}
 
 	@Override
 	public void run() {
-		Occurrence occurrence = new Occurrence(this, this.dueTimes.get());
-		Occurrence previous = this.latestOccurrence;
-		this.latestOccurrence = occurrence;
+		Occurrence previous;
+		Occurrence occurrence;
+		synchronized (this) {
+			previous = this.latest;
+			occurrence = new Occurrence(this, this.dueTimes.get(), null);
+			this.latest = occurrence;
+		}
 		if (previous != null) {
-			previous.stopWaiting();
+			previous.supersede();
 		}
-		runUnderLock(this.runLock.readLock(), () -> CallOrigin.runWithOccurrence(occurrence, this.work));
+		CallOrigin.runWithOccurrence(occurrence, this.work);
 	}
 
-	/**
-	 * Submits a postponed occurrence to the task's scheduler for immediate execution.
-	 */
-	void resume(Occurrence occurrence) {
-		var _ = this.scheduler.schedule(new ResumedRun(occurrence), now());
-	}
-
-	private static void runUnderLock(Lock lock, Runnable action) {
-		lock.lock();
+	/** Lets the scheduler run the task once more, as soon as it has a thread. */
+	void offer(OfferedRun request) {
 		try {
-			action.run();
+			submit(new Occurrence(this, null, request));
 		}
-		finally {
-			lock.unlock();
+		catch (RejectedExecutionException ex) {
+			log.debug("The requested run of {} is left to other instances", this, ex);
 		}
 	}
 
-	/**
-	 * Returns whether no newer occurrence of this task has started since the given
-	 * occurrence.
-	 */
-	boolean isLatest(Occurrence occurrence) {
-		return occurrence.equals(this.latestOccurrence);
+	/** Lets the scheduler call the task for an occurrence, as soon as it has a thread. */
+	void submit(Occurrence occurrence) {
+		var _ = this.scheduler.schedule(new ExtraCall(this, occurrence), now());
 	}
 
-	/**
-	 * Returns whether the future passed to {@link #setSchedule} has been cancelled, or
-	 * {@code false} if there is none.
-	 */
+	/** Skips the latest occurrence if it is deferred, because the application stops. */
+	void stop() {
+		Occurrence occurrence = this.latest;
+		if (occurrence != null) {
+			occurrence.stop();
+		}
+	}
+
 	boolean isCancelled() {
-		Future<?> scheduledFuture = this.schedule;
-		return scheduledFuture != null && scheduledFuture.isCancelled();
+		Future<?> scheduled = this.future;
+		return scheduled != null && scheduled.isCancelled();
 	}
 
-	/**
-	 * Returns the current time according to the scheduler's clock.
-	 */
+	/** Returns the current time according to the scheduler's clock. */
 	Instant now() {
 		return this.scheduler.getClock().instant();
 	}
@@ -124,27 +119,16 @@ final class LockedTask implements SchedulingAwareRunnable {
 		return this.work.toString();
 	}
 
-	/**
-	 * Runs the task for a postponed occurrence, while no other run of the task is in
-	 * progress.
-	 */
-	private final class ResumedRun implements SchedulingAwareRunnable {
-
-		private final Occurrence occurrence;
-
-		ResumedRun(Occurrence occurrence) {
-			this.occurrence = occurrence;
-		}
+	private record ExtraCall(LockedTask task, Occurrence occurrence) implements SchedulingAwareRunnable {
 
 		@Override
 		public void run() {
-			runUnderLock(LockedTask.this.runLock.writeLock(),
-					() -> CallOrigin.runWithOccurrence(this.occurrence, LockedTask.this.work));
+			CallOrigin.runWithOccurrence(this.occurrence, this.task.work);
 		}
 
 		@Override
 		public @Nullable String getQualifier() {
-			return LockedTask.this.getQualifier();
+			return this.task.getQualifier();
 		}
 
 	}

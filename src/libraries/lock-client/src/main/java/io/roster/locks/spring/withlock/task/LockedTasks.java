@@ -7,11 +7,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 
 import io.roster.locks.Mode;
 import io.roster.locks.client.LockClient;
-import io.roster.locks.client.TaskClaims;
 import io.roster.locks.client.TaskScope;
+import io.roster.locks.client.task.TaskClaims;
 import io.roster.locks.spring.withlock.method.LockAnnotation;
 import io.roster.locks.spring.withlock.method.LockedMethod;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,11 @@ import org.springframework.aop.scope.ScopedProxyUtils;
 import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.context.ApplicationContext;
+import org.springframework.context.ApplicationContextAware;
+import org.springframework.context.ApplicationListener;
+import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.context.event.ContextClosedEvent;
 import org.springframework.core.MethodIntrospector;
 import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.AnnotationAttributes;
@@ -37,7 +43,7 @@ import org.springframework.util.ClassUtils;
  * {@code @Scheduled} and {@code @WithLock}. Installs the {@link DueTimeScheduler} if
  * there are any. This class is thread-safe.
  */
-public final class LockedTasks implements BeanPostProcessor, SmartInitializingSingleton {
+public final class LockedTasks implements BeanPostProcessor, SmartInitializingSingleton, ApplicationContextAware {
 
 	private static final Logger log = LoggerFactory.getLogger(LockedTasks.class);
 
@@ -59,9 +65,21 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 
 	private final Map<String, Set<String>> beanNamesByTask = new ConcurrentHashMap<>();
 
+	private final Map<Method, Set<String>> beanNamesByMethod = new ConcurrentHashMap<>();
+
+	private final ReportedTasks reported;
+
+	private @Nullable ApplicationContext context;
+
 	public LockedTasks(LockAnnotation annotation, ConfigurableListableBeanFactory beans) {
 		this.annotation = annotation;
 		this.beans = beans;
+		this.reported = new ReportedTasks(this::taskNames, beans::resolveEmbeddedValue);
+	}
+
+	@Override
+	public void setApplicationContext(ApplicationContext context) {
+		this.context = context;
 	}
 
 	public SkippedOccurrences skipped() {
@@ -101,6 +119,18 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 			// lists a manually registered singleton after all defined beans.
 			SchedulingConfigurer configurer = this::wrapScheduler;
 			this.beans.registerSingleton("rosterWithLockDueTimes", configurer);
+			if (this.context instanceof ConfigurableApplicationContext configurable) {
+				ApplicationListener<ContextClosedEvent> listener = new ApplicationListener<>() {
+					@Override
+					public void onApplicationEvent(ContextClosedEvent event) {
+						// The events of child contexts arrive here too.
+						if (event.getApplicationContext().equals(configurable)) {
+							LockedTasks.this.reported.stop();
+						}
+					}
+				};
+				configurable.addApplicationListener(listener);
+			}
 		}
 	}
 
@@ -128,6 +158,7 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		for (Method method : this.methodsByClass.computeIfAbsent(type, this::findTasks)) {
 			this.beanNamesByTask.computeIfAbsent(getTaskKey(method), (_) -> ConcurrentHashMap.newKeySet())
 				.add(withoutScopePrefix(beanName));
+			this.beanNamesByMethod.computeIfAbsent(method, (_) -> ConcurrentHashMap.newKeySet()).add(beanName);
 			this.methodsByDescription.put(ClassUtils.getQualifiedMethodName(method), method);
 			this.methodsByDescription.put(ClassUtils.getQualifiedMethodName(method, type), method);
 			for (Class<?> implemented : ClassUtils.getAllInterfacesForClass(type)) {
@@ -170,13 +201,30 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		return this.methodsByDescription.get(description);
 	}
 
-	/** Refuses a locked task that is being scheduled in an application without a name. */
-	void requireApplication(Runnable task) {
+	/**
+	 * Wraps the runnable of a locked task that is being scheduled, and reports the task
+	 * from now on.
+	 * @throws IllegalStateException if the application has no name
+	 */
+	LockedTask schedule(Runnable work, Schedule schedule, Supplier<@Nullable DueTime> dueTimes,
+			TaskScheduler scheduler) {
+		LockedTask task = new LockedTask(work, schedule, dueTimes, scheduler);
 		LockClient client = this.beans.getBeanProvider(LockClient.class).getIfUnique();
 		// A mock has no scope.
 		if (client != null && client.taskScope() != null) {
-			client.taskScope().requireApplication(task.toString());
+			client.taskScope().requireApplication(work.toString());
+			Method method = Objects.requireNonNull(findMethod(work));
+			this.reported.add(client, this.annotation.parse(method, method.getDeclaringClass()), task);
 		}
+		return task;
+	}
+
+	private List<String> taskNames(Method method) {
+		return this.beanNamesByMethod.getOrDefault(method, Set.of())
+			.stream()
+			.map((beanName) -> taskName(method, beanName))
+			.distinct()
+			.toList();
 	}
 
 	/** Refuses a locked task whose claim would end before its period does. */
@@ -190,9 +238,27 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 		}
 	}
 
-	/** Returns the locks for a call of a scheduled method with the given names. */
-	public TaskLocks locksOf(LockClient client, Method method, String beanName, List<String> names) {
-		return new TaskLocks(client, taskName(method, beanName), names);
+	/** Returns the locks for a call of a scheduled method that is no occurrence. */
+	public TaskLocks locksOf(LockClient client, LockedMethod method, String beanName, List<String> names) {
+		return new TaskLocks(client, taskName(method.method(), beanName), names, method.keepAtLeast(), true);
+	}
+
+	/**
+	 * Binds an occurrence to the first scheduled method that it calls.
+	 * @return the binding, or {@code null} for any other method that the task goes on to
+	 * call
+	 */
+	public @Nullable BoundOccurrence bind(Occurrence occurrence, LockClient client, LockedMethod method,
+			String beanName, List<String> names) {
+		BoundOccurrence bound = occurrence.bind(BoundOccurrence.class, () -> {
+			TaskLocks locks = new TaskLocks(client, taskName(method.method(), beanName), names, method.keepAtLeast(),
+					occurrence.request() == null);
+			Duration rate = (occurrence.due() != null) ? occurrence.due().rate() : Duration.ZERO;
+			List<String> ownNames = names.stream().map(client.taskScope()::lockName).toList();
+			String claimName = claimName(client.taskScope(), method.method(), beanName, ownNames, rate);
+			return new BoundOccurrence(occurrence, client, method, locks, claimName, this.reported, this.skipped);
+		});
+		return bound.method().equals(method) ? bound : null;
 	}
 
 	/**
@@ -203,7 +269,7 @@ public final class LockedTasks implements BeanPostProcessor, SmartInitializingSi
 	 * enters the hash, only if several beans have the same {@linkplain #getTaskKey task
 	 * key}.
 	 */
-	String claimName(TaskScope scope, Method method, String beanName, List<String> locks, Duration rate) {
+	private String claimName(TaskScope scope, Method method, String beanName, List<String> locks, Duration rate) {
 		String hashInput = locks + " " + rate;
 		if (isInSeveralBeans(method)) {
 			hashInput += " " + withoutScopePrefix(beanName);

@@ -2,413 +2,389 @@ package io.roster.locks.spring.withlock.task;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Objects;
-import java.util.Optional;
-import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
-import io.roster.locks.Mode;
-import io.roster.locks.client.AcquireOptions;
-import io.roster.locks.client.HeldLock;
-import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockUnavailableException;
-import io.roster.locks.client.TaskClaims;
-import io.roster.locks.client.TaskRun;
-import io.roster.locks.client.thread.Timeouts;
-import io.roster.locks.spring.withlock.method.LockedMethod;
+import io.roster.locks.client.task.RunRecord;
 import io.roster.locks.spring.withlock.task.SkippedOccurrences.Reason;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One scheduled run of a locked task in this instance, including all its attempts.
- * Instances compete to claim an occurrence at the lock service, and only the winner runs
- * it. This class is thread-safe.
+ * Decides whether and when this instance runs one occurrence of a locked task. A claimed
+ * occurrence starts at most once, never after a later one has fired or been claimed, and
+ * is recorded as skipped if it does not start. This class is thread-safe.
  * <p>
- * If the lock service does not respond, the occurrence is postponed: the call returns
- * without running the method, which frees the scheduler's thread. Once the lock service
- * responds, the scheduler calls the task again with the same occurrence. A claimed
- * occurrence {@linkplain #waitForLocks waits for a busy lock} in the same way.
+ * A call of the task passes {@link #claim()}, takes the lock, and passes
+ * {@link #start()}. If the lock service does not answer or the lock is busy, the
+ * occurrence is deferred: the call returns, which frees the scheduler's thread, and the
+ * scheduler later calls the task again with the same occurrence. A requested run is never
+ * deferred, and accepting it takes the place of the claim.
  */
 public final class Occurrence {
 
 	private static final Logger log = LoggerFactory.getLogger(Occurrence.class);
 
-	/**
-	 * The maximum time for which the scheduler's thread waits for a claim.
-	 */
+	/** The maximum time for which the scheduler's thread waits for a claim. */
 	private static final Duration CLAIM_WAIT = Duration.ofSeconds(1);
 
-	/**
-	 * The maximum time for which granted locks wait for a thread of the scheduler. The
-	 * task that occupies the thread may run for long, and may need the same locks.
-	 */
-	private static final Duration HANDOVER_WAIT = Duration.ofSeconds(1);
+	final LockedTask task;
 
-	private static final long POLL_MILLIS = 50;
-
-	private final LockedTask task;
-
-	/**
-	 * The due time, or {@code null} if the instances have no common schedule, as with a
-	 * fixed delay.
-	 */
 	private final @Nullable DueTime due;
 
-	private volatile @Nullable Target target;
+	private final @Nullable OfferedRun request;
 
-	/**
-	 * A future that completes with whether this instance runs the occurrence, or
-	 * {@code null} if no decision has been started.
-	 */
-	private volatile @Nullable CompletableFuture<Boolean> decision;
+	private volatile @Nullable Service service;
 
-	private volatile @Nullable CompletableFuture<?> lockWait;
+	// Everything below is guarded by this.
 
-	/** The leases that were granted after a wait, until the resumed call takes them. */
-	private final AtomicReference<@Nullable List<HeldLock>> grant = new AtomicReference<>();
+	/** Completes with whether this instance may go on to the lock. */
+	private @Nullable CompletableFuture<Boolean> decision;
 
-	private @Nullable String owner;
+	private @Nullable CompletableFuture<?> lockWait;
 
-	/** The run that the next leases announce. It outlasts a wait and a postponement. */
-	private @Nullable TaskRun upcomingRun;
+	private boolean isClaimed;
 
-	private volatile boolean isClaimed;
+	private boolean wasDeferred;
 
-	private volatile boolean isPostponed;
+	private boolean isSuperseded;
 
-	Occurrence(LockedTask task, @Nullable DueTime due) {
+	private boolean hasStarted;
+
+	/** Why the occurrence can never start. A claim may still succeed afterwards. */
+	private @Nullable Skip dropped;
+
+	private boolean isSkipRecorded;
+
+	Occurrence(LockedTask task, @Nullable DueTime due, @Nullable OfferedRun request) {
 		this.task = task;
 		this.due = due;
+		this.request = request;
 	}
 
-	private Duration rate() {
-		return (this.due != null) ? this.due.rate() : Duration.ZERO;
+	/** Returns the due time, or {@code null} if the instances have no common one. */
+	@Nullable DueTime due() {
+		return this.due;
+	}
+
+	@Nullable OfferedRun request() {
+		return this.request;
+	}
+
+	public boolean canBeDeferred() {
+		return this.request == null;
+	}
+
+	/** Returns the service, which the first call of the task creates. */
+	synchronized <S extends Service> S bind(Class<S> type, Supplier<S> factory) {
+		if (this.service == null) {
+			this.service = factory.get();
+		}
+		return type.cast(service());
+	}
+
+	private Service service() {
+		return Objects.requireNonNull(this.service);
+	}
+
+	synchronized boolean isClaimed() {
+		return this.isClaimed;
 	}
 
 	/**
-	 * Binds this occurrence to the given method, unless it is already bound. The bean
-	 * name and the lock names serve to derive the name under which the occurrence is
-	 * claimed.
-	 * @return {@code true} if the occurrence is bound to the given method, or
-	 * {@code false} for any other method that the task goes on to call
-	 */
-	public synchronized boolean bind(LockedMethod method, String beanName, TaskLocks locks, LockClient client,
-			LockedTasks tasks) {
-		if (this.target == null) {
-			String claimName = tasks.claimName(client.taskScope(), method.method(), beanName, locks.ownNames(), rate());
-			this.target = new Target(method, locks, claimName, client, tasks.skipped());
-		}
-		if (!target().method().equals(method)) {
-			return false;
-		}
-		// The locks of the latest call know who holds them.
-		this.target = new Target(method, locks, target().claimName(), client, tasks.skipped());
-		return true;
-	}
-
-	/**
-	 * Returns the owner that the first call has proposed. The leases of a wait have that
-	 * owner, and deadlock detection needs the same one for the resumed call.
-	 */
-	public synchronized String agreeOnOwner(String proposed) {
-		if (this.owner == null) {
-			this.owner = proposed;
-		}
-		return this.owner;
-	}
-
-	/** Returns the run of the next attempt. */
-	public synchronized TaskRun upcomingRun() {
-		if (this.upcomingRun == null) {
-			String className = target().method().method().getDeclaringClass().getName();
-			Instant instant = (this.due != null) ? this.due.instant() : null;
-			Instant nextDueBy = (this.due != null) ? this.due.endOfNextPeriod() : null;
-			this.upcomingRun = TaskRun.withResult(target().client(), target().locks().task(), className, instant,
-					this::nextDue, nextDueBy);
-		}
-		return this.upcomingRun;
-	}
-
-	/** Returns the {@link #upcomingRun()}, so that a retry gets a new one. */
-	public synchronized TaskRun takeRun() {
-		TaskRun run = upcomingRun();
-		this.upcomingRun = null;
-		return run;
-	}
-
-	private @Nullable Instant nextDue() {
-		return (this.due != null) ? this.due.nextStart().apply(this.task.now()) : null;
-	}
-
-	private Target target() {
-		return Objects.requireNonNull(this.target);
-	}
-
-	/**
-	 * Claims the occurrence if a claim is needed, blocking for at most one second.
-	 * Postpones the occurrence if the lock service does not respond in that time, or if
-	 * it is unreachable, even when no claim is needed. Later calls reuse the decision,
-	 * except that a failure is thrown and discarded, so that a retry sends a new request.
-	 * @return {@code true} if this instance should run the method now, or {@code false}
-	 * if another instance has the claim or the occurrence is postponed
-	 * @throws InterruptedException if the thread is interrupted. The interrupt flag
-	 * remains set. If the claim still succeeds, the occurrence is reported as skipped
+	 * Claims the occurrence if a claim is needed. Defers it if the lock service does not
+	 * answer within one second, or is unreachable. Later calls reuse the decision, except
+	 * that a failure is thrown and discarded, so that a retry sends a new request.
+	 * @return whether the call goes on to the lock
+	 * @throws InterruptedException if the thread is interrupted. The flag remains set
 	 */
 	public boolean claim() throws InterruptedException {
-		CompletableFuture<Boolean> pending = this.decision;
-		if (pending == null) {
-			if (!needsClaim() && target().client().isReachable()) {
-				return true;
-			}
-			pending = startDecision(this.task.claimExecutor);
-		}
+		dropIfSuperseded();
+		CompletableFuture<Boolean> pending = decide();
 		try {
-			if (!awaitWhileReachable(pending, this.task.now().plus(CLAIM_WAIT))) {
+			if (canBeDeferred() && !pending.isDone()
+					&& !service().awaitWhileReachable(pending, this.task.now().plus(CLAIM_WAIT))) {
 				resumeAfter(pending);
 				return false;
 			}
-			return pending.join();
+			return pending.get() && !isDropped();
 		}
 		catch (InterruptedException ex) {
-			var _ = pending.thenRun(() -> reportSkipped(Reason.STOPPED, "its thread was interrupted"));
-			this.isPostponed = true;
+			drop(Reason.STOPPED, "its thread was interrupted");
 			// Restore the flag, because the proxy wraps an undeclared exception.
 			Thread.currentThread().interrupt();
 			throw ex;
 		}
-		catch (CompletionException ex) {
-			// Discard the failure, so that a retry sends a new request.
-			this.decision = null;
-			if (ex.getCause() instanceof RuntimeException cause) {
-				throw cause;
+		catch (ExecutionException ex) {
+			synchronized (this) {
+				this.decision = null;
 			}
-			throw ex;
-		}
-	}
-
-	/** A task with a shared lock runs in all instances. */
-	private boolean needsClaim() {
-		return this.due != null && target().method().mode() == Mode.EXCLUSIVE && !this.isClaimed;
-	}
-
-	private CompletableFuture<Boolean> startDecision(Executor executor) {
-		CompletableFuture<Boolean> pending = CompletableFuture.supplyAsync(this::decideWhetherToRun, executor);
-		this.decision = pending;
-		return pending;
-	}
-
-	/**
-	 * Blocks and retries for as long as the occurrence {@linkplain #shouldKeepTrying() is
-	 * still wanted}, and then throws a {@code LockUnavailableException}.
-	 */
-	private boolean decideWhetherToRun() {
-		LockClient client = target().client();
-		try {
-			if (!needsClaim()) {
-				TaskClaims.awaitService(client, target().claimName(), this::shouldKeepTrying);
-				return true;
+			if (isDropped()) {
+				return false;
 			}
-			Instant instant = Objects.requireNonNull(this.due).instant();
-			this.isClaimed = TaskClaims.claim(client, target().claimName(), instant, this::shouldKeepTrying);
-			return this.isClaimed;
-		}
-		catch (InterruptedException ex) {
-			Thread.currentThread().interrupt();
-			throw new CompletionException(ex);
+			throw (ex.getCause() instanceof RuntimeException cause) ? cause : new CompletionException(ex.getCause());
 		}
 	}
 
-	private boolean shouldKeepTrying() {
-		return !this.isPostponed || (this.task.isLatest(this) && !this.task.isCancelled());
-	}
-
-	/**
-	 * Waits until the future completes, the deadline passes on the scheduler's clock, or
-	 * the lock service becomes unreachable.
-	 * @return whether the future has completed
-	 */
-	public boolean awaitWhileReachable(CompletableFuture<?> future, Instant deadline) throws InterruptedException {
-		CountDownLatch completed = new CountDownLatch(1);
-		var _ = future.whenComplete((_, _) -> completed.countDown());
-		while (target().client().isReachable() && this.task.now().isBefore(deadline)) {
-			if (completed.await(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
-				return true;
+	private synchronized CompletableFuture<Boolean> decide() {
+		if (this.hasStarted || isDropped()) {
+			return CompletableFuture.completedFuture(this.hasStarted);
+		}
+		if (this.decision == null) {
+			if (service().needsClaim() && !this.isClaimed) {
+				this.decision = service().claim(this::isWanted).thenApply(this::onClaimed);
 			}
-		}
-		return future.isDone();
-	}
-
-	/**
-	 * Logs a warning and postpones the occurrence, after the request for its lock
-	 * received no response. The occurrence is resumed when the lock service responds
-	 * again, but not before one second has passed.
-	 */
-	public void postpone(Throwable cause) {
-		log.warn("Task {} is postponed: {}", target().method(), cause.getMessage());
-		// The pause prevents a busy loop if only the requests for the lock fail.
-		resumeAfter(startDecision(Timeouts.delayed(Duration.ofSeconds(1), this.task.claimExecutor)));
-	}
-
-	/**
-	 * Starts to wait for locks that were busy, without a thread, until the next
-	 * occurrence is due, or for 24 h if that is unknown. The occurrence is then resumed,
-	 * or reported as skipped.
-	 * @param isBehindOtherApplication whether the same task of another application holds
-	 * the locks. Every occurrence waits for that, because that run does not do this
-	 * application's work
-	 * @return {@code false} if this occurrence does not wait
-	 */
-	public boolean waitForLocks(AcquireOptions options, boolean isBehindOtherApplication) {
-		boolean waitsForAnyHolder = this.isClaimed && target().method().waitsUntilNextOccurrence();
-		if (!(waitsForAnyHolder || isBehindOtherApplication) || !this.task.isLatest(this)) {
-			return false;
-		}
-		Duration maxWait = (this.due != null) ? Duration.between(this.task.now(), this.due.waitUntil())
-				: TaskClaims.RETENTION;
-		if (maxWait.isNegative()) {
-			return false;
-		}
-		CompletableFuture<Optional<List<HeldLock>>> wait = target().locks()
-			.awaitOtherHolders(options.withMaxWait(maxWait));
-		this.lockWait = wait;
-		var _ = wait.whenComplete((leases, failure) -> {
-			if (failure != null) {
-				onWaitFailed(failure);
+			else if (service().isReachable() || !canBeDeferred()) {
+				return CompletableFuture.completedFuture(true);
 			}
 			else {
-				leases.ifPresentOrElse(this::handOver, this::reportBusy);
+				this.decision = service().awaitAnswer(Duration.ZERO, this::isWanted);
 			}
+		}
+		return this.decision;
+	}
+
+	private synchronized boolean onClaimed(boolean hasWon) {
+		this.isClaimed = hasWon;
+		if (this.dropped != null) {
+			skip(this.dropped.reason(), this.dropped.detail());
+		}
+		return hasWon;
+	}
+
+	private synchronized boolean isWanted() {
+		return !isDropped() && !(this.wasDeferred && this.task.isCancelled());
+	}
+
+	private synchronized boolean isDropped() {
+		return this.dropped != null;
+	}
+
+	/**
+	 * Starts the occurrence, whose call holds the lock. If the start is delayed, first
+	 * asks the lock service whether another instance has claimed a later occurrence.
+	 * @return a future that completes with whether the method runs
+	 */
+	public CompletableFuture<Boolean> start() {
+		if (!mayBeOvertaken()) {
+			return CompletableFuture.completedFuture(markStarted());
+		}
+		return service().isOvertaken().thenApply((isOvertaken) -> {
+			if (isOvertaken) {
+				drop(Reason.LATE, "a later occurrence was claimed before this one could start");
+			}
+			return markStarted();
 		});
+	}
+
+	private synchronized boolean mayBeOvertaken() {
+		if (this.due == null || !this.isClaimed || this.hasStarted || isDropped()) {
+			return false;
+		}
+		return this.wasDeferred || !this.task.now().isBefore(service().nextClaimAfter(this.due));
+	}
+
+	private synchronized boolean markStarted() {
+		this.hasStarted = !isDropped();
+		return this.hasStarted;
+	}
+
+	/**
+	 * Defers the occurrence until the lock service answers again, after a request under
+	 * way has received no answer.
+	 * @return {@code false} if the occurrence cannot be deferred
+	 */
+	public boolean postpone(Throwable cause) {
+		if (!canBeDeferred()) {
+			return false;
+		}
+		log.warn("Task {} is postponed: {}", this.task, cause.getMessage());
+		// The pause prevents a busy loop if only the requests for the lock fail.
+		CompletableFuture<Boolean> answered = service().awaitAnswer(Duration.ofSeconds(1), this::isWanted);
+		synchronized (this) {
+			this.decision = answered;
+			this.lockWait = null;
+		}
+		resumeAfter(answered);
 		return true;
 	}
 
-	/** Leaves the queue, because the next occurrence begins. */
-	void stopWaiting() {
-		CompletableFuture<?> wait = this.lockWait;
-		if (wait != null) {
+	/**
+	 * Defers the occurrence until its lock is free.
+	 * @param wait completes with whether the lock was granted. Cancelling it ends the
+	 * wait
+	 */
+	void resumeAfterWait(CompletableFuture<Boolean> wait) {
+		synchronized (this) {
+			this.lockWait = wait;
+		}
+		defer();
+		if (isDropped()) {
 			wait.cancel(true);
 		}
+		var _ = wait.whenComplete((isGranted, failure) -> {
+			if (failure != null) {
+				onWaitFailed(failure);
+			}
+			else if (isGranted) {
+				resume();
+			}
+			else {
+				drop(Reason.BUSY, "its lock was held by the same task, or until the next occurrence was due");
+			}
+		});
 	}
 
 	private void onWaitFailed(Throwable failure) {
 		switch (failure) {
-			case CancellationException _ -> reportBusy();
 			case LockUnavailableException _ -> postpone(failure);
-			case IllegalStateException _ -> reportSkipped(Reason.STOPPED, failure.toString());
-			default -> reportSkipped(Reason.FAILED, failure.toString());
+			// A CancellationException is one too.
+			case IllegalStateException _ -> drop(Reason.STOPPED, failure.toString());
+			default -> drop(RunRecord.isPaused(failure) ? Reason.PAUSED : Reason.FAILED, failure.toString());
 		}
-	}
-
-	private void reportBusy() {
-		String detail = "lock %s was held by the same task, or until the next occurrence was due"
-			.formatted(String.join(", ", target().locks().names()));
-		reportSkipped(Reason.BUSY, target().locks().lastHolder().addTo(detail));
-	}
-
-	private void handOver(List<HeldLock> leases) {
-		this.grant.set(leases);
-		if (resume()) {
-			// A call that comes later finds no grant, and requests the locks again.
-			Timeouts.delayed(HANDOVER_WAIT, this.task.claimExecutor).execute(() -> releaseUnlessTaken(leases));
-		}
-		else {
-			releaseUnlessTaken(leases);
-		}
-	}
-
-	private void releaseUnlessTaken(List<HeldLock> leases) {
-		if (this.grant.compareAndSet(leases, null)) {
-			for (HeldLock lease : leases) {
-				var _ = lease.closeAsync();
-			}
-		}
-	}
-
-	/**
-	 * Returns the leases that were granted after a wait, or {@code null} if there are
-	 * none. The caller must release them.
-	 */
-	public @Nullable List<HeldLock> takeGrant() {
-		return this.grant.getAndSet(null);
 	}
 
 	private void resumeAfter(CompletableFuture<Boolean> pending) {
-		this.isPostponed = true;
+		defer();
 		var _ = pending.whenComplete((runsHere, failure) -> {
-			// Resume after a failure too, so that the resumed call throws it to the
-			// scheduler's error handler.
+			if (failure != null && isDropped() && !isClaimed() && this.due != null) {
+				log.warn("Task {} could not claim the occurrence of {} before the next one was due", this.task,
+						this.due.instant());
+			}
+			// After a failure, the next call throws it to the scheduler's error handler.
 			if (failure != null || runsHere) {
 				resume();
 			}
 		});
 	}
 
-	/** Returns whether the scheduler has accepted the run. */
-	private boolean resume() {
+	private void defer() {
+		synchronized (this) {
+			this.wasDeferred = true;
+		}
+		dropIfSuperseded();
+	}
+
+	private void resume() {
 		if (this.task.isCancelled()) {
-			reportSkipped(Reason.STOPPED, "the task was cancelled");
+			drop(Reason.STOPPED, "the task was cancelled");
 		}
-		else if (this.task.isLatest(this)) {
-			try {
-				this.task.resume(this);
-				return true;
-			}
-			catch (RejectedExecutionException ex) {
-				reportSkipped(Reason.STOPPED, "the scheduler has rejected the run: " + ex.getMessage());
-			}
+		if (isDropped()) {
+			return;
 		}
-		else if (needsClaim()) {
-			log.warn("Task {} could not claim the occurrence of {} before the next one was due", target().method(),
-					Objects.requireNonNull(this.due).instant());
+		try {
+			this.task.submit(this);
+		}
+		catch (RejectedExecutionException ex) {
+			drop(Reason.STOPPED, "the scheduler has rejected the run: " + ex.getMessage());
+		}
+	}
+
+	/** Gives way to the next occurrence, which has fired. */
+	void supersede() {
+		synchronized (this) {
+			this.isSuperseded = true;
+		}
+		dropIfSuperseded();
+	}
+
+	/** Without a claim, a call that is under way goes on, as it would without Roster. */
+	private void dropIfSuperseded() {
+		boolean isWaiting;
+		synchronized (this) {
+			boolean needsClaim = this.service != null && service().needsClaim();
+			if (!this.isSuperseded || !(needsClaim || this.wasDeferred)) {
+				return;
+			}
+			isWaiting = this.lockWait != null && !this.lockWait.isDone();
+		}
+		if (isWaiting) {
+			drop(Reason.BUSY, "its lock was held until the next occurrence was due");
 		}
 		else {
-			reportSkipped(Reason.LATE, "the next occurrence was due before the lock service answered");
-		}
-		return false;
-	}
-
-	/**
-	 * Logs, counts and records the occurrence as skipped, provided that this instance has
-	 * claimed it.
-	 */
-	public void reportSkipped(Reason reason, String detail) {
-		if (this.isClaimed) {
-			Instant instant = Objects.requireNonNull(this.due).instant();
-			target().skipped().add(target().method().toString(), instant, reason, detail);
-			String holder = (reason == Reason.BUSY) ? target().locks().lastHolder().owner() : null;
-			takeRun().skipped(agreeOnOwner(target().client().owner()), reason.name(), holder);
+			drop(Reason.LATE, "the next occurrence was due before this one could start");
 		}
 	}
 
-	/**
-	 * Returns the minimum time to keep a lock that is granted now. For a claimed
-	 * occurrence, the declared time is shortened if necessary to end two seconds before
-	 * the next occurrence, so that the lock is free by then. A time that is longer than
-	 * the interval is meant to skip occurrences, and is not shortened.
-	 */
-	public Duration keepAtLeast() {
-		Duration declared = target().method().keepAtLeast();
-		if (!this.isClaimed) {
-			return declared;
+	/** Drops the occurrence if it is deferred, because the scheduler will not call it. */
+	void stop() {
+		synchronized (this) {
+			if (!this.wasDeferred) {
+				return;
+			}
 		}
-		return Objects.requireNonNull(this.due).limitKeepAtLeast(declared, this.task.now());
+		drop(Reason.STOPPED, "the application is stopping");
+	}
+
+	private void drop(Reason reason, String detail) {
+		CompletableFuture<?> wait;
+		synchronized (this) {
+			if (this.hasStarted || isDropped()) {
+				return;
+			}
+			this.dropped = new Skip(reason, detail);
+			skip(reason, detail);
+			wait = this.lockWait;
+		}
+		if (wait != null) {
+			wait.cancel(true);
+			service().releaseGrant();
+		}
 	}
 
 	/**
-	 * The method to which an occurrence is bound, together with the objects needed to
-	 * claim the occurrence and to report a skip.
+	 * Records that a call has not run the method, once, and only if this instance is
+	 * responsible for the occurrence or the task is paused. A retry may still run it.
 	 */
-	private record Target(LockedMethod method, TaskLocks locks, String claimName, LockClient client,
-			SkippedOccurrences skipped) {
+	public synchronized void skip(Reason reason, String detail) {
+		boolean isWorthRecording = this.isClaimed || reason == Reason.PAUSED;
+		if (isWorthRecording && !this.hasStarted && !this.isSkipRecorded) {
+			this.isSkipRecorded = true;
+			service().recordSkip(reason, detail);
+		}
+	}
+
+	private record Skip(Reason reason, String detail) {
+	}
+
+	/** What an occurrence needs from the lock service. Only one method blocks. */
+	interface Service {
+
+		boolean needsClaim();
+
+		boolean isReachable();
+
+		/** Claims the occurrence, and retries for as long as it is wanted. */
+		CompletableFuture<Boolean> claim(BooleanSupplier isWanted);
+
+		/** Completes with {@code true} once the lock service answers, after a pause. */
+		CompletableFuture<Boolean> awaitAnswer(Duration pause, BooleanSupplier isWanted);
+
+		/** Returns the time from which other instances may claim a later occurrence. */
+		Instant nextClaimAfter(DueTime due);
+
+		/** Completes with whether a later occurrence has been claimed. */
+		CompletableFuture<Boolean> isOvertaken();
+
+		/**
+		 * Blocks until the future completes, the deadline passes on the scheduler's
+		 * clock, or the lock service becomes unreachable.
+		 * @return whether the future has completed
+		 */
+		boolean awaitWhileReachable(CompletableFuture<?> future, Instant deadline) throws InterruptedException;
+
+		/** Releases a lock that was granted after a wait, unless a call has taken it. */
+		void releaseGrant();
+
+		void recordSkip(Reason reason, String detail);
+
 	}
 
 }

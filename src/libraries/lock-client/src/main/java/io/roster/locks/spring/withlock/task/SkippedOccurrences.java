@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,11 +22,19 @@ public final class SkippedOccurrences {
 	}
 
 	/**
-	 * Logs a warning about the skipped occurrence, and increments the count for its
-	 * reason.
+	 * Logs the skipped occurrence, with a warning unless the skip is intended, and
+	 * increments the count for its reason.
 	 */
-	void add(String task, Instant due, Reason reason, String detail) {
-		log.warn("Task {} skips the occurrence of {}, which this instance has claimed: {}", task, due, detail);
+	void add(String task, @Nullable Instant due, Reason reason, String detail) {
+		if (reason == Reason.PAUSED || reason == Reason.KEPT) {
+			log.debug("Task {} is skipped: {}", task, detail);
+		}
+		else if (due == null) {
+			log.warn("Task {} skips the requested run: {}", task, detail);
+		}
+		else {
+			log.warn("Task {} skips the occurrence of {}, which this instance has claimed: {}", task, due, detail);
+		}
 		this.counts.merge(reason, 1L, Long::sum);
 	}
 
@@ -44,8 +53,14 @@ public final class SkippedOccurrences {
 		/** The request for the lock failed. */
 		FAILED,
 
-		/** The next occurrence was due before the lock service answered. */
+		/** The {@code keepAtLeast} of an earlier run had not passed. */
+		KEPT,
+
+		/** A later occurrence fired, or was claimed, before this one could start. */
 		LATE,
+
+		/** An operator has paused the task. */
+		PAUSED,
 
 		/** The task was cancelled, or the application stopped. */
 		STOPPED

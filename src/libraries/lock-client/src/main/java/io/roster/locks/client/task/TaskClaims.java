@@ -1,4 +1,4 @@
-package io.roster.locks.client;
+package io.roster.locks.client.task;
 
 import java.time.Duration;
 import java.time.Instant;
@@ -6,10 +6,17 @@ import java.time.format.DateTimeParseException;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
+import io.roster.locks.AcquireRequest;
 import io.roster.locks.Mode;
+import io.roster.locks.client.ClientAccess;
+import io.roster.locks.client.ClientAccess.Answer;
+import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LockException;
+import io.roster.locks.client.LockUnavailableException;
+import io.roster.locks.client.TaskScope;
+import io.roster.locks.client.json.Json;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -84,6 +91,21 @@ public final class TaskClaims {
 	}
 
 	/**
+	 * Returns whether an occurrence after the given one has been claimed. Blocks until
+	 * the lock service has responded.
+	 * @param client the lock client to use
+	 * @param task the name of a lock that is used only for the claims of this task
+	 * @param due the due time of the occurrence
+	 * @return {@code true} if the occurrence must not start
+	 * @throws LockException if the result is unknown
+	 * @throws InterruptedException if the thread is interrupted
+	 */
+	public static boolean isOvertaken(LockClient client, String task, Instant due) throws InterruptedException {
+		List<Json> claims = readClaims(client, ClientAccess.leasesPath(task) + "/", UUID.randomUUID().toString());
+		return claims.stream().anyMatch((claim) -> dueOf(claim).isAfter(due));
+	}
+
+	/**
 	 * Blocks until the lock service responds, even with a refusal. Probes the service by
 	 * releasing a lease that does not exist, which changes nothing.
 	 * @param client the lock client to use
@@ -97,14 +119,13 @@ public final class TaskClaims {
 	public static void awaitService(LockClient client, String task, BooleanSupplier isWanted)
 			throws InterruptedException {
 		requireWanted(task, isWanted);
-		String leasePath = LeaseCalls.leasesPath(task) + "/" + UUID.randomUUID();
-		ServiceResponse _ = retryWhileUnavailable(client, isWanted,
-				() -> LockClient.await(send(client, "DELETE", leasePath, "")));
+		String leasePath = ClientAccess.leasesPath(task) + "/" + UUID.randomUUID();
+		Answer _ = retryWhileUnavailable(client, isWanted, () -> send(client, "DELETE", leasePath, ""));
 	}
 
 	private static void requireWanted(String task, BooleanSupplier isWanted) {
 		if (!isWanted.getAsBoolean()) {
-			throw new LockUnavailableException("the lock service did not answer in time for " + task, null);
+			throw ClientAccess.unavailable("the lock service did not answer in time for " + task);
 		}
 	}
 
@@ -115,7 +136,7 @@ public final class TaskClaims {
 				return attempt.run();
 			}
 			catch (LockUnavailableException ex) {
-				if (client.isClosed() || !shouldRetry.getAsBoolean()) {
+				if (ClientAccess.of(client).isClosed() || !shouldRetry.getAsBoolean()) {
 					throw ex;
 				}
 				Thread.sleep(RETRY_PAUSE.toMillis());
@@ -125,14 +146,20 @@ public final class TaskClaims {
 
 	private static boolean claimWithRetries(LockClient client, String task, Instant due, BooleanSupplier shouldRetry)
 			throws InterruptedException {
-		String leasesPath = LeaseCalls.leasesPath(task) + "/";
+		String leasesPath = ClientAccess.leasesPath(task) + "/";
 		String ownLeaseId = UUID.randomUUID().toString();
+		String application = ClientAccess.of(client).application();
+		Map<String, String> metadata = (application != null) ? Map.of(AcquireRequest.APPLICATION, application)
+				: Map.of();
 		List<String> obsolete = List.of(ownLeaseId);
 		try {
 			List<Json> claims = retryWhileUnavailable(client, shouldRetry, () -> {
-				addClaim(client, leasesPath + ownLeaseId, due, RETENTION, client.taskScope().metadata());
+				addClaim(client, leasesPath + ownLeaseId, due, RETENTION, metadata);
 				return readClaims(client, leasesPath, ownLeaseId);
 			});
+			if (claims.isEmpty()) {
+				throw ClientAccess.unavailable("the claim in " + leasesPath + " was removed at once");
+			}
 			Json winner = findWinner(claims);
 			if (leaseOf(winner).equals(ownLeaseId)) {
 				// The service hides the lease ids of other principals, so their claims
@@ -150,7 +177,7 @@ public final class TaskClaims {
 		}
 		finally {
 			for (String lease : obsolete) {
-				client.trackRelease(send(client, "DELETE", leasesPath + lease, ""));
+				ClientAccess.of(client).release(leasesPath + lease);
 			}
 		}
 	}
@@ -170,47 +197,50 @@ public final class TaskClaims {
 			Map<String, String> metadata) throws InterruptedException {
 		String body = Json
 			.write(Map.of("owner", due, "mode", Mode.SHARED, "ttl", ttl, "wait", WAIT, "metadata", metadata));
-		ServiceResponse response = LockClient.await(send(client, "PUT", leasePath, body));
+		Answer response = send(client, "PUT", leasePath, body);
 		if (response.rejectsMetadata() && !metadata.isEmpty()) {
 			addClaim(client, leasePath, due, ttl, Map.of());
 		}
-		else if (response.status() == ServiceResponse.INVALID && ttl.compareTo(client.defaults().ttl()) > 0) {
+		else if (response.status() == 400 && ttl.compareTo(client.defaults().ttl()) > 0) {
 			addClaim(client, leasePath, due, Duration.ofSeconds(ttl.toSeconds() / 2), metadata);
 		}
-		else if (response.status() == ServiceResponse.WAITING) {
-			throw new LockUnavailableException("the claim " + leasePath + " waits behind an unfinished read", null);
+		else if (response.status() == 202) {
+			throw ClientAccess.unavailable("the claim " + leasePath + " waits behind an unfinished read");
 		}
-		else if (response.status() != ServiceResponse.OK) {
+		else if (response.status() != 200) {
 			throw response.toException();
 		}
 	}
 
 	/**
 	 * Sends an exclusive request for a random lease id, whose refusal lists the holders.
-	 * Unlike a view of the lock, that list is never older than the request. Returns at
-	 * least one claim.
+	 * Unlike a view of the lock, that list is never older than the request.
 	 */
 	private static List<Json> readClaims(LockClient client, String leasesPath, String ownLeaseId)
 			throws InterruptedException {
 		String body = Json.write(Map.of("owner", ownLeaseId, "ttl", client.defaults().ttl(), "wait", Duration.ZERO));
 		for (int i = 0; i < MAX_READ_ATTEMPTS; i++) {
-			ServiceResponse response = LockClient.await(send(client, "PUT", leasesPath + UUID.randomUUID(), body));
-			if (!response.hasProblemType(ServiceResponse.LOCK_HELD)) {
+			String leasePath = leasesPath + UUID.randomUUID();
+			Answer response = send(client, "PUT", leasePath, body);
+			if (response.status() == 200) {
+				ClientAccess.of(client).release(leasePath);
+				return List.of();
+			}
+			if (!response.hasProblemType("lock-held")) {
 				throw response.toException();
 			}
 			// A claim that was added or removed during the request may have no owner.
-			List<Json> holders = response.holders();
+			List<Json> holders = response.body().field("holders").elements();
 			List<Json> claims = holders.stream().filter(TaskClaims::isClaim).toList();
 			if (!claims.isEmpty() && holders.stream().allMatch((holder) -> holder.has("owner"))) {
 				return claims;
 			}
 		}
-		throw new LockUnavailableException("the claims in " + leasesPath + " could not be read", null);
+		throw ClientAccess.unavailable("the claims in " + leasesPath + " could not be read");
 	}
 
-	private static CompletableFuture<ServiceResponse> send(LockClient client, String method, String path, String body) {
-		Request request = new Request(method, path, body, WAIT.plus(client.answerTimeout()));
-		return client.replicas().send(() -> request, client.now() + WAIT.plus(client.patience()).toNanos());
+	private static Answer send(LockClient client, String method, String path, String body) throws InterruptedException {
+		return ClientAccess.await(ClientAccess.of(client).send(method, path, body, WAIT));
 	}
 
 	private static boolean isClaim(Json holder) {

@@ -1,4 +1,4 @@
-package io.roster.locks.client;
+package io.roster.locks.client.task;
 
 import java.time.Instant;
 import java.util.Collection;
@@ -11,22 +11,28 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
+import io.roster.locks.RunLease;
+import io.roster.locks.client.AcquireOptions;
+import io.roster.locks.client.ClientAccess;
+import io.roster.locks.client.HeldLock;
+import io.roster.locks.client.LockClient;
+import io.roster.locks.client.LostLock;
+import io.roster.locks.client.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The record of one run of a scheduled task. Its start costs no request, because the
  * metadata of the run's lease describes it. Its first result is {@linkplain RunReports
  * reported} in the background, and later results are ignored. No method blocks. This
- * class is thread-safe, and intended for internal use by Roster.
+ * class is thread-safe.
  */
-public final class TaskRun {
+public final class RunRecord {
 
-	/** The key of the metadata that describes a run. */
-	static final String METADATA_KEY = "roster.run";
+	private final ClientAccess access;
 
-	private final LockClient client;
+	private final RunReports reports;
 
-	private final UUID id = UUID.randomUUID();
+	private UUID id = UUID.randomUUID();
 
 	/** The fields that the metadata and the report have in common. */
 	private final Map<String, Object> description = new LinkedHashMap<>();
@@ -39,15 +45,16 @@ public final class TaskRun {
 
 	private volatile @Nullable Start start;
 
-	private TaskRun(LockClient client, String name, String identity, Supplier<@Nullable Instant> nextDue,
+	private RunRecord(LockClient client, String name, String identity, Supplier<@Nullable Instant> nextDue,
 			boolean promisesResult) {
-		this.client = client;
+		this.access = ClientAccess.of(client);
+		this.reports = RunReports.of(client);
 		this.nextDue = nextDue;
 		this.promisesResult = promisesResult;
-		this.description.put("task", client.taskScope().taskId(name, identity));
+		this.description.put("task", this.access.taskId(name, identity));
 		this.description.put("name", name);
-		putIfPresent(this.description, "application", client.taskScope().application());
-		Instance instance = client.runReports().instance();
+		putIfPresent(this.description, "application", this.access.application());
+		Instance instance = this.reports.instance();
 		if (instance != null) {
 			this.description.put("service", instance.service());
 			this.description.put("endpoint", instance.endpoint());
@@ -64,9 +71,9 @@ public final class TaskRun {
 	 * @param nextDueBy for a fixed rate, the end of the next period
 	 * @return the run, which has not begun
 	 */
-	public static TaskRun withResult(LockClient client, String name, String identity, @Nullable Instant due,
+	public static RunRecord withResult(LockClient client, String name, String identity, @Nullable Instant due,
 			Supplier<@Nullable Instant> nextDue, @Nullable Instant nextDueBy) {
-		TaskRun run = new TaskRun(client, name, identity, nextDue, true);
+		RunRecord run = new RunRecord(client, name, identity, nextDue, true);
 		putIfPresent(run.description, "due", due);
 		putIfPresent(run.description, "nextDueBy", nextDueBy);
 		return run;
@@ -78,8 +85,30 @@ public final class TaskRun {
 	 * @param name the name of the task
 	 * @return the run, which has not begun
 	 */
-	public static TaskRun withoutResult(LockClient client, String name) {
-		return new TaskRun(client, name, "", () -> null, false);
+	public static RunRecord withoutResult(LockClient client, String name) {
+		return new RunRecord(client, name, "", () -> null, false);
+	}
+
+	/**
+	 * Makes this the run that an operator has requested. Must be called before the run is
+	 * shared with other threads.
+	 * @param request the request
+	 * @param isFirstAttempt whether the run takes the id of the request
+	 */
+	public void answer(RunRequest request, boolean isFirstAttempt) {
+		this.description.put("requestedBy", request.requestedBy());
+		if (isFirstAttempt) {
+			this.id = request.run();
+		}
+	}
+
+	/**
+	 * Returns whether a lease was refused because the task that it announces is paused.
+	 * @param failure the failure of the request for the lease
+	 * @return {@code true} if the run is to be skipped
+	 */
+	public static boolean isPaused(Throwable failure) {
+		return ClientAccess.isRefusal(failure, "task-paused");
 	}
 
 	/**
@@ -89,7 +118,7 @@ public final class TaskRun {
 	 * registered. Must neither block nor throw
 	 */
 	public static void nameInstance(LockClient client, Supplier<@Nullable Instance> instance) {
-		client.runReports().setInstance(instance);
+		RunReports.of(client).setInstance(instance);
 	}
 
 	/**
@@ -100,11 +129,11 @@ public final class TaskRun {
 	public AcquireOptions announce(AcquireOptions options) {
 		Map<String, Object> fields = new LinkedHashMap<>(this.description);
 		fields.put("run", this.id);
-		fields.put("start", this.client.runReports().now());
+		fields.put("start", this.reports.now());
 		putIfPresent(fields, "nextDue", this.nextDue.get());
 		fields.put("announced", this.promisesResult);
 		Map<String, String> metadata = new HashMap<>(options.metadata());
-		metadata.put(METADATA_KEY, Json.write(fields));
+		metadata.put(RunLease.METADATA_KEY, Json.write(fields));
 		return options.withMetadata(metadata);
 	}
 
@@ -115,7 +144,7 @@ public final class TaskRun {
 	 */
 	public static AcquireOptions withoutAnnouncement(AcquireOptions options) {
 		Map<String, String> metadata = new HashMap<>(options.metadata());
-		metadata.remove(METADATA_KEY);
+		metadata.remove(RunLease.METADATA_KEY);
 		return options.withMetadata(metadata);
 	}
 
@@ -126,50 +155,60 @@ public final class TaskRun {
 	 * @param leases the leases under which the work runs
 	 */
 	public void begin(String owner, Collection<HeldLock> leases) {
-		this.start = new Start(owner, leases, this.client.runReports().now(), this.client.now());
+		this.start = new Start(owner, leases, this.reports.now(), this.access.now());
 		if (!this.promisesResult) {
 			return;
 		}
 		for (HeldLock lease : leases) {
-			lease.onEnd(() -> {
-				if (lease.loss() != null) {
-					reportEnd("LOST", null);
-				}
-			});
+			ClientAccess.onLoss(lease, (loss) -> reportEnd("LOST", reasonOf(loss), null));
 		}
+	}
+
+	private static @Nullable String reasonOf(LostLock loss) {
+		return switch (loss.reason()) {
+			case HELD_TOO_LONG -> "MAX_HOLD";
+			case REVOKED -> "REVOKED";
+			case EXPIRED, GONE, CLIENT_CLOSED -> null;
+		};
 	}
 
 	/** Reports that the work has ended well. */
 	public void succeeded() {
-		end("SUCCEEDED", null);
+		end("SUCCEEDED", null, null);
 	}
 
 	/**
 	 * Reports that the work has failed.
-	 * @param exception the class of the exception, if it is known. The message stays in
-	 * this process, because it may contain a password
+	 * @param exception the class of the exception. The message stays in this process,
+	 * because it may contain a password
 	 */
-	public void failed(@Nullable Class<? extends Throwable> exception) {
-		end("FAILED", exception);
+	public void failed(Class<? extends Throwable> exception) {
+		end("FAILED", null, exception);
+	}
+
+	/** Reports that the work has thrown nothing, but its transaction was rolled back. */
+	public void rolledBack() {
+		end("FAILED", "ROLLED_BACK", null);
 	}
 
 	/** Reports that the work has ended, with an unknown result. */
 	public void ended() {
-		end("ENDED", null);
+		end("ENDED", null, null);
 	}
 
-	private void end(String result, @Nullable Class<? extends Throwable> exception) {
+	private void end(String result, @Nullable String reason, @Nullable Class<? extends Throwable> exception) {
 		for (HeldLock lease : Objects.requireNonNull(this.start).leases()) {
 			// After a pause of the process, this check may be the first to find the loss.
-			var _ = lease.isValid();
+			ClientAccess.checkDeadline(lease);
 		}
-		reportEnd(result, exception);
+		reportEnd(result, reason, exception);
 	}
 
-	private void reportEnd(String result, @Nullable Class<? extends Throwable> exception) {
+	private void reportEnd(String result, @Nullable String reason, @Nullable Class<? extends Throwable> exception) {
 		Start begun = Objects.requireNonNull(this.start);
 		Map<String, Object> fields = createReport(result, begun.owner(), begun.time());
-		fields.put("durationMs", TimeUnit.NANOSECONDS.toMillis(this.client.now() - begun.ticks()));
+		fields.put("durationMs", TimeUnit.NANOSECONDS.toMillis(this.access.now() - begun.ticks()));
+		putIfPresent(fields, "reason", reason);
 		if (exception != null) {
 			fields.put("exception", exception.getName());
 		}
@@ -183,7 +222,7 @@ public final class TaskRun {
 	 * @param holder the owner that has held a busy lock, if it is known
 	 */
 	public void skipped(String owner, String reason, @Nullable String holder) {
-		Map<String, Object> fields = createReport("SKIPPED", owner, this.client.runReports().now());
+		Map<String, Object> fields = createReport("SKIPPED", owner, this.reports.now());
 		fields.put("reason", reason);
 		putIfPresent(fields, "holder", holder);
 		report(fields);
@@ -201,7 +240,7 @@ public final class TaskRun {
 
 	private void report(Map<String, Object> fields) {
 		if (this.isReported.compareAndSet(false, true)) {
-			this.client.runReports().add(Json.write(fields));
+			this.reports.add(Json.write(fields));
 		}
 	}
 

@@ -1,11 +1,9 @@
-package io.roster.locks.client;
+package io.roster.locks.client.json;
 
 import java.util.List;
 import java.util.Map;
 
-import io.roster.locks.client.json.JsonReader;
 import io.roster.locks.client.json.JsonReader.Numeral;
-import io.roster.locks.client.json.JsonWriter;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,16 +16,16 @@ import org.jspecify.annotations.Nullable;
  *
  * @param value a result of {@link JsonReader}, or {@code null} if the value is missing
  */
-record Json(@Nullable Object value) {
+public record Json(@Nullable Object value) {
 
-	static final Json MISSING = new Json(null);
+	public static final Json MISSING = new Json(null);
 
 	/**
 	 * Parses a JSON document.
 	 * @param json the text to parse; a blank text yields {@link #MISSING}
 	 * @throws IllegalArgumentException if the text is not JSON
 	 */
-	static Json read(String json) {
+	public static Json read(String json) {
 		if (json.isBlank()) {
 			return MISSING;
 		}
@@ -42,11 +40,11 @@ record Json(@Nullable Object value) {
 	/**
 	 * Serializes a value as JSON that can be sent over both HTTP and WebSocket.
 	 */
-	static String write(@Nullable Object value) {
+	public static String write(@Nullable Object value) {
 		return JsonWriter.write(value);
 	}
 
-	boolean isMissing() {
+	public boolean isMissing() {
 		return this.value == null;
 	}
 
@@ -54,7 +52,7 @@ record Json(@Nullable Object value) {
 	 * Returns whether this value is an object that contains the given field, even if the
 	 * field is {@code null}.
 	 */
-	boolean has(String field) {
+	public boolean has(String field) {
 		return this.value instanceof Map<?, ?> fields && fields.containsKey(field);
 	}
 
@@ -62,7 +60,7 @@ record Json(@Nullable Object value) {
 	 * Returns the given field, or {@link #MISSING} if the field is absent or
 	 * {@code null}, or if this value is not an object.
 	 */
-	Json field(String name) {
+	public Json field(String name) {
 		if (!(this.value instanceof Map<?, ?> fields)) {
 			return MISSING;
 		}
@@ -73,7 +71,7 @@ record Json(@Nullable Object value) {
 	/**
 	 * Returns the elements of this array, or an empty list if this value is not an array.
 	 */
-	List<Json> elements() {
+	public List<Json> elements() {
 		if (this.value instanceof List<?> array) {
 			return array.stream().map(Json::new).toList();
 		}
@@ -84,7 +82,7 @@ record Json(@Nullable Object value) {
 	 * Returns a string, number or boolean as text, and an empty string for any other
 	 * value.
 	 */
-	String text() {
+	public String text() {
 		if (this.value instanceof String || this.value instanceof Numeral || this.value instanceof Boolean) {
 			return String.valueOf(this.value);
 		}
@@ -95,7 +93,7 @@ record Json(@Nullable Object value) {
 	 * Returns this number as a {@code long}, which is exact up to 2^53, or 0 if this
 	 * value is not a number.
 	 */
-	long number() {
+	public long number() {
 		if (this.value instanceof Numeral number) {
 			return (long) Double.parseDouble(number.text());
 		}

@@ -1,4 +1,4 @@
-package io.roster.locks.client;
+package io.roster.locks.client.task;
 
 import java.nio.charset.StandardCharsets;
 import java.time.Clock;
@@ -12,18 +12,21 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
+import io.roster.locks.client.ClientAccess;
+import io.roster.locks.client.ClientAccess.Answer;
+import io.roster.locks.client.LockClient;
 import io.roster.locks.client.thread.Timeouts;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the results of {@linkplain TaskRun runs} to the lock service, in batches and one
- * request at a time. Results wait in a bounded queue during an outage, because the lock
- * service would otherwise keep their runs as lost. This class is thread-safe, and none of
- * its methods blocks.
+ * Sends the results of {@linkplain RunRecord runs} to the lock service, in batches and
+ * one request at a time. Results wait in a bounded queue during an outage, because the
+ * lock service would otherwise keep their runs as lost. This class is thread-safe, and
+ * none of its methods blocks.
  */
-final class RunReports {
+final class RunReports implements ClientAccess.Outbox {
 
 	/** The most results that wait. Beyond that, the oldest is dropped. */
 	private static final int CAPACITY = 1_000;
@@ -45,13 +48,15 @@ final class RunReports {
 
 	private static final int STORED = 204;
 
+	private static final int FORBIDDEN = 403;
+
 	private static final int NOT_FOUND = 404;
 
-	private final LockClient client;
+	private final ClientAccess client;
 
 	private final Clock clock;
 
-	private volatile Supplier<TaskRun.@Nullable Instance> instance = () -> null;
+	private volatile Supplier<RunRecord.@Nullable Instance> instance = () -> null;
 
 	// Everything below is guarded by this.
 
@@ -67,20 +72,24 @@ final class RunReports {
 
 	private boolean hasWarned;
 
-	RunReports(LockClient client, Clock clock) {
+	private RunReports(ClientAccess client, Clock clock) {
 		this.client = client;
 		this.clock = clock;
+	}
+
+	static RunReports of(LockClient client) {
+		return (RunReports) ClientAccess.of(client).outbox((access) -> new RunReports(access, Clock.systemUTC()));
 	}
 
 	Instant now() {
 		return this.clock.instant().truncatedTo(ChronoUnit.MILLIS);
 	}
 
-	TaskRun.@Nullable Instance instance() {
+	RunRecord.@Nullable Instance instance() {
 		return this.instance.get();
 	}
 
-	void setInstance(Supplier<TaskRun.@Nullable Instance> instance) {
+	void setInstance(Supplier<RunRecord.@Nullable Instance> instance) {
 		this.instance = instance;
 	}
 
@@ -106,10 +115,8 @@ final class RunReports {
 		}
 		this.state = State.SENDING;
 		List<String> batch = takeBatch();
-		int attempt = this.failures;
-		// The token supplier may block, and the senders are needed for renewals.
-		var _ = CompletableFuture.completedFuture(batch)
-			.thenComposeAsync((runs) -> send(runs, attempt), this.client.workers())
+		String body = "{\"runs\":[" + String.join(",", batch) + "]}";
+		var _ = this.client.postAside("/api/v1/task-runs", body, this.failures)
 			.whenComplete((response, failure) -> onResponse(batch, response, failure));
 	}
 
@@ -124,14 +131,7 @@ final class RunReports {
 		return batch;
 	}
 
-	private CompletableFuture<ServiceResponse> send(List<String> batch, int attempt) {
-		String body = "{\"runs\":[" + String.join(",", batch) + "]}";
-		Request request = new Request("POST", "/api/v1/task-runs", body, this.client.answerTimeout());
-		return this.client.replicas().sendAside(request, attempt);
-	}
-
-	private synchronized void onResponse(List<String> batch, @Nullable ServiceResponse response,
-			@Nullable Throwable failure) {
+	private synchronized void onResponse(List<String> batch, @Nullable Answer response, @Nullable Throwable failure) {
 		if (response == null || response.isRetryable()) {
 			log.debug("The results of {} runs are not stored yet", batch.size(), failure);
 			batch.reversed().forEach(this.queue::addFirst);
@@ -143,7 +143,7 @@ final class RunReports {
 			warnOnce(response);
 			// At its limit of tasks, the lock service still stores the runs of known
 			// tasks.
-			if (!response.hasProblemType(ServiceResponse.TOO_MANY_TASKS)) {
+			if (!response.hasProblemType("too-many-tasks")) {
 				backOff();
 				return;
 			}
@@ -157,10 +157,10 @@ final class RunReports {
 		}
 	}
 
-	private void warnOnce(ServiceResponse refusal) {
+	private void warnOnce(Answer refusal) {
 		// The lock service of roster-test, or of an earlier release, keeps no runs.
 		// With access rules, it forbids a client the unknown path.
-		boolean isUnknownPath = refusal.status() == NOT_FOUND || refusal.status() == ServiceResponse.FORBIDDEN;
+		boolean isUnknownPath = refusal.status() == NOT_FOUND || refusal.status() == FORBIDDEN;
 		if (!isUnknownPath && !this.hasWarned) {
 			this.hasWarned = true;
 			log.warn("Runs of scheduled tasks are not recorded: {}", refusal.toException().getMessage());
@@ -198,7 +198,8 @@ final class RunReports {
 	 * Sends the waiting results of a closed client, until a request fails.
 	 * @return a future that completes after that, or after two seconds
 	 */
-	synchronized CompletableFuture<?> flush() {
+	@Override
+	public synchronized CompletableFuture<?> flush() {
 		CompletableFuture<Boolean> sent = new CompletableFuture<>();
 		this.drained = sent;
 		if (this.state != State.SENDING) {
