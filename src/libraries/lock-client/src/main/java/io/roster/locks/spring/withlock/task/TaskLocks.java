@@ -306,7 +306,7 @@ public final class TaskLocks {
 						complete(lock);
 					}
 					else {
-						var unused = lock.closeAsync()
+						var _ = lock.closeAsync()
 							.thenRun((failure != null) ? () -> fail(failure) : this::awaitEndOfKeep);
 					}
 				});
@@ -345,7 +345,7 @@ public final class TaskLocks {
 			TaskLocks.this.given = lock;
 			if (!this.result.complete(Optional.of(lock))) {
 				lock.keepAtLeast(Duration.ZERO);
-				var _ = TaskLocks.this.keep.settled().thenRun(lock::closeAsync);
+				var _ = TaskLocks.this.keep.settled().thenCompose((_) -> lock.closeAsync());
 			}
 		}
 
