@@ -164,7 +164,7 @@ test('the buttons follow the state of the task, and the role or the grant', asyn
   assert.deepEqual(buttons(), ['Resume', 'Stop run', 'Forget task']);
   assert.match(pageText(), /Paused by ann since 11:00:03: <b>audit<\/b>/);
   state.caller = { principal: 'ci', role: 'viewer', credentials: true, applications: ['sh*'] };
-  assert.deepEqual(buttons(), ['Resume', 'Stop run']);
+  assert.deepEqual(buttons(), ['Resume', 'Stop run', 'Forget task']);
   state.caller.applications = ['billing'];
   assert.deepEqual(buttons(), []);
 });

@@ -67,6 +67,7 @@ class RegistryAccessRules {
 			.requireOperatorOrGrant(HttpMethod.PUT, TASK + "/pause")
 			.requireOperatorOrGrant(HttpMethod.DELETE, TASK + "/pause")
 			.requireOperatorOrGrant(HttpMethod.POST, TASK + "/stop")
+			.requireOperatorOrGrant(HttpMethod.DELETE, TASK)
 			// A backup contains the configuration and the leases.
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/ensemble/backup")
 			.require(Role.OPERATOR, HttpMethod.GET, "/api/v1/znodes/subtree")

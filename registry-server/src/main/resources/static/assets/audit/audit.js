@@ -23,13 +23,16 @@ const POLL_INTERVAL_MS = 5_000;
 const PAGE_SIZE = 100;
 
 const SHOW_OPTIONS = ['operators', 'EXPIRED', 'GRANTED', 'all'];
-const AREAS = ['', 'LOCK', 'INSTANCE', 'CONFIGURATION', 'LANE', 'ZNODE'];
+const AREAS = ['', 'LOCK', 'TASK', 'INSTANCE', 'CONFIGURATION', 'LANE', 'ZNODE'];
 const TONE = {
   FORCED: 'warn',
   DELETED: 'warn',
   REMOVED: 'warn',
   REVOKED: 'warn',
   EXPIRED: 'warn',
+  TASK_PAUSE: 'warn',
+  TASK_STOP: 'warn',
+  TASK_FORGET: 'warn',
   CREATED: 'good',
 };
 

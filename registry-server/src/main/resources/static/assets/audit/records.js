@@ -106,7 +106,10 @@ function latestOfEachKind(newestFirst) {
 export function completeSince(isWanted) {
   const oldestOfFullKinds = [...Map.groupBy(lockRecords, kindOf).values()]
     .map((ofKind) => ofKind[LOCK_RECORDS_PER_KIND - 1])
-    .filter(Boolean);
+    .filter(Boolean)
+    // The actions on locks and on tasks share one limit.
+    .flatMap((oldest) => ['LOCK', 'TASK'].map((area) => ({ ...oldest, area })))
+    .filter(({ area, operator }) => operator || area === 'LOCK');
   const changeLimits = Object.keys(HREFS).map((area) => ({
     area,
     operator: true,
@@ -124,7 +127,26 @@ function actionOf({ change, state }) {
   return change === 'FORCED' && state === 'WAITING' ? 'REMOVED' : change;
 }
 
+/** For an action on a task, the field lock has the name of the task. */
+function fromTaskRecord({ revision, at, change, lock, task, application, by, reason }) {
+  return {
+    revision,
+    at: Date.parse(at),
+    what: change,
+    area: 'TASK',
+    subject: lock,
+    detail: application,
+    href: link('tasks', [task]),
+    by,
+    reason,
+    operator: true,
+  };
+}
+
 function fromLockRecord(record) {
+  if (record.task) {
+    return fromTaskRecord(record);
+  }
   const { revision, at, change, lock, owner, by, reason } = record;
   return {
     revision,

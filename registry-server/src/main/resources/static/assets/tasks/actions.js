@@ -126,7 +126,7 @@ export function renderActions(task, runs, refresh) {
       ? renderButton('task.resume.do', 'quiet', () => askToResume(task, refresh))
       : renderButton('task.pause.do', 'quiet', () => askToPause(task, refresh)),
     running && renderButton('task.stop.do', 'harm', () => askToStop(task, running, refresh)),
-    task.lastRun && hasRole('operator') && renderButton('forget.do', 'harm', () => askToForget(task)),
+    task.lastRun && renderButton('forget.do', 'harm', () => askToForget(task)),
   ];
   return buttons.map((button) => button || nothing);
 }
