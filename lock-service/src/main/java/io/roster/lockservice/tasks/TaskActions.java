@@ -25,6 +25,7 @@ import io.roster.locks.replica.ZooKeeperLocks;
 import io.swagger.v3.oas.annotations.media.Schema;
 import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
+import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,7 +68,7 @@ public final class TaskActions {
 			}
 			String run = UUID.randomUUID().toString();
 			AuditRecord record = createRecord(AuditRecord.Change.TASK_RUN, task, run, actor);
-			var answer = this.requests.open(task, run, actor.name(), this.locks.toAuditOp(record));
+			var answer = this.requests.open(task, run, actor.name(), toOp(record));
 			if (answer == null) {
 				return done(LockProblem.TASK_ALREADY_REQUESTED
 					.because("Another request for this task is waiting for an instance."));
@@ -95,7 +96,7 @@ public final class TaskActions {
 		String reason = Fields.text(Fields.required("reason", actor.reason()));
 		return withTask(id, actor, (task) -> {
 			AuditRecord record = createRecord(AuditRecord.Change.TASK_PAUSE, task, null, actor);
-			this.pauses.pause(task, new Task.Pause(actor.name(), reason, record.at()), this.locks.toAuditOp(record));
+			this.pauses.pause(task, new Task.Pause(actor.name(), reason, record.at()), toOp(record));
 			this.locks.audited(record);
 			return done(new LockApiResponse.Success(200, this.views.find(id).orElse(task)));
 		});
@@ -105,7 +106,7 @@ public final class TaskActions {
 	public CompletableFuture<LockApiResponse> resume(String id, Actor actor) {
 		return withTask(id, actor, (task) -> {
 			AuditRecord record = createRecord(AuditRecord.Change.TASK_RESUME, task, null, actor);
-			if (this.pauses.resume(task, record.at(), this.locks.toAuditOp(record))) {
+			if (this.pauses.resume(task, record.at(), toOp(record))) {
 				this.locks.audited(record);
 			}
 			// The pause may have been all that was left of the task.
@@ -156,7 +157,7 @@ public final class TaskActions {
 			return false;
 		}
 		AuditRecord record = createRecord(AuditRecord.Change.TASK_STOP, task, leased.stored().run().id(), actor);
-		this.state.commit((_, _) -> List.of(this.locks.toAuditOp(record)));
+		this.state.commit((_, _) -> List.of(toOp(record)));
 		this.locks.audited(record);
 		return true;
 	}
@@ -170,7 +171,7 @@ public final class TaskActions {
 		return withTask(id, actor, (task) -> {
 			AuditRecord record = createRecord(AuditRecord.Change.TASK_FORGET, task, null, actor);
 			if (!this.store.deleteIf(id, (stored) -> lastRun == null || isNewest(lastRun, id, stored),
-					List.of(this.locks.toAuditOp(record)))) {
+					List.of(toOp(record)))) {
 				return done(LockProblem.TASK_HAS_RUN.because("lastRun is not the newest run."));
 			}
 			this.locks.audited(record);
@@ -199,6 +200,10 @@ public final class TaskActions {
 
 	private static CompletableFuture<LockApiResponse> done(LockApiResponse answer) {
 		return CompletableFuture.completedFuture(answer);
+	}
+
+	private Op toOp(AuditRecord record) {
+		return this.locks.toAuditChange(record).op();
 	}
 
 	private AuditRecord createRecord(AuditRecord.Change change, Task task, @Nullable String run, Actor actor) {

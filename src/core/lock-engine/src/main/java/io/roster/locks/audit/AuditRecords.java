@@ -15,7 +15,6 @@ import io.roster.locks.AuditRecord;
 import io.roster.locks.LockEvent;
 import io.roster.locks.LocksUnavailableException;
 import io.roster.locks.store.StoreRequest.Change;
-import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -69,12 +68,12 @@ public final class AuditRecords implements AutoCloseable {
 	 */
 	public Change.CreateRecord toChange(LockEvent event) {
 		AuditRecord record = Objects.requireNonNull(AuditTrail.toRecord(event, this.clock.instant()));
-		return new Change.CreateRecord(toOp(record));
+		return toChange(record);
 	}
 
-	/** Creates the operation that writes a record, like {@link #toChange}. */
-	public Op toOp(AuditRecord record) {
-		return this.journal.append("record-", JSON.writeValueAsBytes(record));
+	/** Creates the change that writes a record, like {@link #toChange(LockEvent)}. */
+	public Change.CreateRecord toChange(AuditRecord record) {
+		return new Change.CreateRecord(this.journal.append("record-", JSON.writeValueAsBytes(record)));
 	}
 
 	/**

@@ -51,8 +51,8 @@ import io.roster.locks.queue.LockQueue;
 import io.roster.locks.queue.NodeKey;
 import io.roster.locks.queue.QueueNodeName;
 import io.roster.locks.store.LockStore;
+import io.roster.locks.store.StoreRequest.Change;
 import io.roster.locks.watch.Watcher;
-import org.apache.zookeeper.Op;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -411,17 +411,17 @@ public final class ZooKeeperLocks implements Locks {
 	}
 
 	/**
-	 * Returns the operation that adds an action on a scheduled task to the audit trail.
+	 * Returns the change that adds an action on a scheduled task to the audit trail.
 	 * Commit it together with the action, and then call {@link #audited}.
 	 * @param record the record, whose revision is ignored
-	 * @return the operation
+	 * @return the change
 	 */
-	public Op toAuditOp(AuditRecord record) {
-		return this.records.toOp(record);
+	public Change.CreateRecord toAuditChange(AuditRecord record) {
+		return this.records.toChange(record);
 	}
 
 	/**
-	 * Logs a record of {@link #toAuditOp} that has been stored, and trims the audit
+	 * Logs a record of {@link #toAuditChange} that has been stored, and trims the audit
 	 * trail.
 	 * @param record the record
 	 */
