@@ -93,6 +93,14 @@ class ShedLockTests {
 	}
 
 	@Test
+	void aCallThatIsExemptFromStandbyTakesTheLock() {
+		this.client.standBy(() -> false);
+		SimpleLock held = lock(this.here, LONG, Duration.ZERO).orElseThrow();
+		assertThat(lock(this.there, LONG, Duration.ZERO)).isEmpty();
+		held.unlock();
+	}
+
+	@Test
 	void aTaskHoldsOnlyTheLockOfItsApplication() throws InterruptedException {
 		try (LockClient orders = replica.client(TaskScope.ownedBy("orders"));
 				LockClient billing = replica.client(TaskScope.ownedBy("billing"));

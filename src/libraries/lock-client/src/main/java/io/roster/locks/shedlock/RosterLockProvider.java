@@ -69,7 +69,7 @@ public final class RosterLockProvider implements ExtensibleLockProvider {
 	 */
 	@Override
 	public Optional<SimpleLock> lock(LockConfiguration configuration) {
-		if (this.client.isStandingBy()) {
+		if (this.client.isStandingByForCaller()) {
 			return Optional.empty();
 		}
 		this.client.taskScope().requireApplication(configuration.getName());
