@@ -37,6 +37,10 @@ final class OperationsBenchmark {
 
 	private static final String PEER = "consul snapshot save";
 
+	/** The time of a requested run is the wait for an instance's next poll. */
+	private static final List<String> NOT_TIMED = List.of("POST /api/v1/tasks/{id}/runs",
+			"POST /api/v1/task-requests/{run}/acceptance", "roster tasks run");
+
 	private final String shape = System.getProperty("benchmark.operations.shape", "usual");
 
 	private final List<String> sizes = List.of(System.getProperty("benchmark.operations.sizes", "1,10").split(",", -1));
@@ -101,6 +105,7 @@ final class OperationsBenchmark {
 
 	private void noteMissing(List<String> all, List<List<Operation>> paragraphs) {
 		all.stream()
+			.filter((wanted) -> !NOT_TIMED.contains(wanted))
 			.filter((wanted) -> paragraphs.stream().flatMap(List::stream).noneMatch((line) -> line.covers(wanted)))
 			.forEach((missing) -> this.failures.add("operations.txt has no call for " + missing));
 	}
