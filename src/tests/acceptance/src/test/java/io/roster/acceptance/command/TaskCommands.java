@@ -114,7 +114,9 @@ abstract class TaskCommands extends AbstractCommands {
 	void aTaskIsPausedAndResumed() {
 		report("wash-1", "Garage.wash", "garage", "SKIPPED", 2, ",'reason':'PAUSED'");
 		eventually(() -> assertThat(this.roster.output("tasks", "Garage.wash")).contains("the task was paused"));
-		this.server.commandOf("ben").run("tasks", "pause", "Garage.wash", "--why", "no water").assertFailed(1);
+		this.server.commandOf("ben")
+			.run("tasks", "pause", "Garage.wash", "--why", "no water")
+			.assertFailed(1, "operator");
 
 		assertThat(this.roster.output("tasks", "pause", "Garage.wash", "--why", "no water"))
 			.startsWith("Paused the task Garage.wash of garage.");
@@ -138,7 +140,8 @@ abstract class TaskCommands extends AbstractCommands {
 			.replace("'", "\\'");
 		this.server.queue("pump", "well@vm:7/Well.pump#1", "EXCLUSIVE", "{'roster.run':'%s'}".formatted(announcement));
 		eventually(() -> assertThat(this.roster.output("tasks", "Well.pump")).contains("running"));
-		this.roster.run("tasks", "stop", "Well.pump", "--run", UUID.randomUUID().toString()).assertFailed(1);
+		this.roster.run("tasks", "stop", "Well.pump", "--run", UUID.randomUUID().toString())
+			.assertFailed(1, "does not hold");
 
 		assertThat(this.roster.rows("tasks", "stop", "Well.pump", "--run", run, "--why", "hangs")).satisfiesExactly(
 				(row) -> assertThat(row)
