@@ -147,8 +147,7 @@ public final class EventsCommand extends Subcommand implements Callable<Integer>
 		}
 		all.addAll(readFailedRuns(api, Api.path("&application=%s", name)));
 		// The audit trail has no filter for the application of a task.
-		String lockFilter = this.hasTasks ? "" : Api.path("&lock=%s", Locks.storedName(name));
-		all.addAll(readAuditTrail(api, lockFilter + within));
+		all.addAll(readAuditTrail(api, within));
 		// During an upgrade, a server may not know the filters yet.
 		all.removeIf((event) -> !event.belongsTo(name));
 		all.addAll(readShareChanges(api, name, all, within));

@@ -54,7 +54,6 @@ class EventsCommandTests {
 			this.server.answer(call + "&area=INSTANCE" + within, json);
 			for (String name : List.of("shop", "maps", "a", "ZooKeeper", "typo", "job%2Fdaily", "job%252Fdaily")) {
 				this.server.answer(call + "&name=" + name + within, json);
-				this.server.answer(call + "&lock=" + name + within, json);
 			}
 		}
 	}
@@ -135,7 +134,7 @@ class EventsCommandTests {
 	}
 
 	@Test
-	void aServiceHasTheChangesOfItsProfilesAndTheServerFiltersEachList() {
+	void aServiceHasTheChangesOfItsProfilesAndTheServerFiltersWhatItCan() {
 		answerChanges("""
 				{'changes':[{'at':'AT','area':'CONFIGURATION','name':'shop,prod','detail':'a','value':'1','by':'ann'},
 				{'at':'AT','area':'CONFIGURATION','name':'shop2','detail':'a','value':'2','by':'ann'}]}"""
@@ -146,8 +145,8 @@ class EventsCommandTests {
 			.endsWith("shop,prod  a: (none) → 1, by ann");
 		assertThat(this.server.calls()).containsExactly("GET /config",
 				"GET /events?limit=1000&after=0&name=shop" + HOUR, "GET /changes?limit=11000&name=shop" + HOUR,
-				RUNS + "&application=shop", AUDIT + "&lock=shop" + HOUR,
-				"GET /lock-service/audit?after=2&lock=shop" + HOUR, "GET /changes?limit=11000&area=LANE" + HOUR);
+				RUNS + "&application=shop", AUDIT + HOUR, "GET /lock-service/audit?after=2" + HOUR,
+				"GET /changes?limit=11000&area=LANE" + HOUR);
 	}
 
 	@Test
