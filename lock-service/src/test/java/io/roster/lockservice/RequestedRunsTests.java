@@ -1,5 +1,6 @@
 package io.roster.lockservice;
 
+import java.net.URI;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -27,9 +28,11 @@ import tools.jackson.databind.JsonNode;
 
 import org.springframework.beans.factory.BeanNameAware;
 import org.springframework.beans.factory.annotation.Autowired;
+import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.test.util.TestPropertyValues;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.AnnotationConfigApplicationContext;
+import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Lazy;
 import org.springframework.scheduling.annotation.Async;
 import org.springframework.scheduling.annotation.EnableAsync;
@@ -112,8 +115,8 @@ class RequestedRunsTests {
 	}
 
 	@Test
-	void aPausedTaskIsSkippedUntilItIsResumed() {
-		ManualScheduler scheduler = scheduler(start(Importer.class));
+	void aTaskOfACustomClientIsSkippedWhileItIsPaused() {
+		ManualScheduler scheduler = scheduler(start(Importer.class, OwnClient.class));
 		pause("Importer.load");
 
 		scheduler.fire("load");
@@ -222,6 +225,15 @@ class RequestedRunsTests {
 	@EnableScheduling
 	@EnableAsync
 	static class Scheduling {
+
+	}
+
+	static class OwnClient {
+
+		@Bean
+		LockClient client(@Value("${roster.locks.client.urls}") URI url, @Value("${job}") String application) {
+			return LockClient.builder().url(url).taskScope(TaskScope.ownedBy(application)).build();
+		}
 
 	}
 

@@ -16,6 +16,7 @@ import java.util.concurrent.TimeUnit;
 
 import io.roster.coordination.Coordination;
 import io.roster.locks.AcquireRequest;
+import io.roster.locks.RunLease;
 import io.roster.locks.client.HeldLock;
 import io.roster.locks.client.LockClient;
 import io.roster.locks.client.LockTimeoutException;
@@ -118,6 +119,7 @@ class WaitingTasksTests {
 			fire(instance, "cron");
 			JsonNode waiter = awaitWaiter(request.lock());
 			assertThat(waiter.path("owner").asString()).contains("/Jobs.cron#");
+			assertThat(waiter.path("metadata").has(RunLease.METADATA_KEY)).isTrue();
 			this.locks.acquire(this.ownLock).close();
 		}
 		awaitRuns("cron");

@@ -22,8 +22,8 @@ import org.springframework.scheduling.concurrent.ThreadPoolTaskScheduler;
 import org.springframework.scheduling.support.SimpleTriggerContext;
 
 /**
- * An instance of an application with two hourly tasks. It meets two occurrences of each,
- * and prints those that it runs.
+ * An instance of an application with hourly tasks. It meets two occurrences of each, and
+ * prints those that it runs.
  */
 public final class TaskProgram {
 
@@ -60,6 +60,12 @@ public final class TaskProgram {
 		@WithLock("subscriptions")
 		public void charge() {
 			System.out.println(RAN + "cron");
+		}
+
+		@Scheduled(cron = "${kept:-}", zone = "UTC")
+		@WithLock(value = "report", keepAtLeast = "5h")
+		public void report() {
+			System.out.println(RAN + "kept");
 		}
 
 		@Scheduled(fixedRateString = "1h")

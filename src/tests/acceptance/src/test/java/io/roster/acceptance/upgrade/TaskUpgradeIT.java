@@ -41,14 +41,24 @@ class TaskUpgradeIT {
 
 			assertThat(run(released, server, 0, OWN_TASKS + false)).isEqualTo(BOTH);
 			assertThat(run(Build.present(), server, 1, OWN_TASKS + false)).isEqualTo(ONLY_THE_SECOND);
+
+			assertKeepAtLeastPasses(released, Build.present(), server, "orders");
+			assertKeepAtLeastPasses(Build.present(), released, server, "stock");
 		}
+	}
+
+	private static void assertKeepAtLeastPasses(Build from, Build to, RunningApplication server, String application)
+			throws IOException, InterruptedException {
+		String[] properties = { "--kept=0 0 * * * *", "--application=" + application };
+		assertThat(run(from, server, 0, properties)).containsOnlyOnce("kept");
+		assertThat(run(to, server, 1, properties)).isEqualTo(ONLY_THE_SECOND);
 	}
 
 	private static List<String> run(Build build, RunningApplication server, int hour, String... properties)
 			throws IOException, InterruptedException {
 		List<String> arguments = new ArrayList<>(List.of(properties));
-		arguments.addAll(List.of("--spring.application.name=billing", "--roster.locks.client.urls=" + server.uri(""),
-				"--start=" + START.plus(Duration.ofHours(hour))));
+		arguments.addAll(List.of("--spring.application.name=${application:billing}",
+				"--roster.locks.client.urls=" + server.uri(""), "--start=" + START.plus(Duration.ofHours(hour))));
 		return Build.run(build.root(), build.java(TaskProgram.class, arguments).toArray(String[]::new))
 			.lines()
 			.filter((line) -> line.startsWith(TaskProgram.RAN))

@@ -53,8 +53,10 @@ public final class TaskPolls {
 	/** When each request was first offered, as a ticker value. Guarded by this. */
 	private final Map<UUID, Long> offered = new HashMap<>();
 
-	/** The number of failed polls, which selects the replica. Guarded by this. */
-	private int failures;
+	/** The number of failed polls, which selects the replica. */
+	private volatile int failures;
+
+	private volatile CompletableFuture<?> lastPoll = CompletableFuture.completedFuture(null);
 
 	private boolean hasWarned;
 
@@ -81,22 +83,28 @@ public final class TaskPolls {
 		this.isStopped = true;
 	}
 
+	/** Polls never overlap, so a token supplier that hangs cannot use up threads. */
 	private void pollAfter(Duration delay) {
 		this.access.schedule(delay, () -> {
-			if (!this.isStopped) {
-				pollAfter(INTERVAL);
-				this.access.workers().execute(this::poll);
+			if (this.isStopped) {
+				return;
+			}
+			pollAfter(INTERVAL);
+			if (this.lastPoll.isDone()) {
+				this.lastPoll = CompletableFuture.supplyAsync(this.tasks, this.access.workers())
+					.thenCompose(this::sendAll)
+					.whenComplete((_, failure) -> {
+						if (failure != null) {
+							warnOnce(failure.toString());
+						}
+					});
 			}
 		});
 	}
 
-	private void poll() {
-		try {
-			toBatches(this.tasks.get()).forEach(this::send);
-		}
-		catch (RuntimeException ex) {
-			warnOnce(ex.toString());
-		}
+	private CompletableFuture<?> sendAll(List<Map<String, Object>> descriptions) {
+		return CompletableFuture
+			.allOf(toBatches(descriptions).stream().map(this::send).toArray(CompletableFuture<?>[]::new));
 	}
 
 	private static List<List<Map<String, Object>>> toBatches(Collection<Map<String, Object>> tasks) {
@@ -114,7 +122,7 @@ public final class TaskPolls {
 		return batches;
 	}
 
-	private synchronized void send(List<Map<String, Object>> batch) {
+	private CompletableFuture<?> send(List<Map<String, Object>> batch) {
 		Map<String, Object> body = new HashMap<>(Map.of("instance", this.instance, "owner", this.client.owner(),
 				"standingBy", this.client.isStandingBy(), "tasks", batch));
 		String application = this.access.application();
@@ -122,20 +130,16 @@ public final class TaskPolls {
 			body.put("application", application);
 		}
 		int attempt = this.failures;
-		var _ = this.access.postAside("/api/v1/task-polls", Json.write(body), attempt)
-			.whenCompleteAsync((answer, failure) -> {
-				if (answer == null || answer.isRetryable()) {
-					log.debug("The scheduled tasks could not be reported", failure);
-					tryNextReplica(attempt);
-				}
-				else {
-					onAnswer(answer);
-				}
-			}, this.access.workers());
-	}
-
-	private synchronized void tryNextReplica(int failedAttempt) {
-		this.failures = failedAttempt + 1;
+		return this.access.postAside("/api/v1/task-polls", Json.write(body), attempt).handleAsync((answer, failure) -> {
+			if (answer == null || answer.isRetryable()) {
+				log.debug("The scheduled tasks could not be reported", failure);
+				this.failures = attempt + 1;
+			}
+			else {
+				onAnswer(answer);
+			}
+			return true;
+		}, this.access.workers());
 	}
 
 	private void onAnswer(Answer answer) {
@@ -171,8 +175,7 @@ public final class TaskPolls {
 	}
 
 	/**
-	 * Asks the lock service for the right to run a request. May block in the token
-	 * supplier.
+	 * Asks the lock service for the right to run a request, without blocking.
 	 * @return a future that completes with {@code true} in exactly one instance, or in
 	 * none if the request has expired
 	 */
@@ -184,7 +187,7 @@ public final class TaskPolls {
 
 	/** An acceptance is idempotent, and the answer to an earlier one may be lost. */
 	private CompletableFuture<Boolean> accept(String path, String body, int attempt) {
-		CompletableFuture<Answer> sent = this.access.postAside(path, body, attempt);
+		CompletableFuture<Answer> sent = this.access.postAside(path, body, this.failures + attempt);
 		return sent.handle((answer, _) -> answer != null && !answer.isRetryable()).thenCompose((isAnswered) -> {
 			if (isAnswered) {
 				return sent.thenApply(TaskPolls::isAccepted);

@@ -255,8 +255,7 @@ public final class Occurrence {
 		defer();
 		var _ = pending.whenComplete((runsHere, failure) -> {
 			if (failure != null && isDropped() && !isClaimed() && this.due != null) {
-				log.warn("Task {} could not claim the occurrence of {} before the next one was due", this.task,
-						this.due.instant());
+				log.warn("Task {} could not claim the occurrence of {} in time", this.task, this.due.instant());
 			}
 			// After a failure, the next call throws it to the scheduler's error handler.
 			if (failure != null || runsHere) {
