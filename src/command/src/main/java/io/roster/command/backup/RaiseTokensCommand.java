@@ -17,7 +17,7 @@ import picocli.CommandLine.Option;
 		footer = "A restore does this, too. Held locks keep their tokens.")
 public final class RaiseTokensCommand extends Subcommand implements Runnable {
 
-	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
+	@Option(names = "--why", paramLabel = "REASON", description = "The reason, which is recorded with the change.")
 	@Nullable String why;
 
 	@Override

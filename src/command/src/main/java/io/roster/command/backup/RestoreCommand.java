@@ -40,7 +40,7 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 			description = "Restore only this znode and all below it, such as /config/bikesvc.")
 	@Nullable String path;
 
-	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
+	@Option(names = "--why", paramLabel = "REASON", description = "The reason, which is recorded with the change.")
 	@Nullable String why;
 
 	@Option(names = "--dry-run", description = "Only list all that would change.")

@@ -11,7 +11,7 @@ import picocli.CommandLine.Option;
  */
 public final class WriteOptions {
 
-	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
+	@Option(names = "--why", paramLabel = "REASON", description = "The reason, which is recorded with the change.")
 	public @Nullable String why;
 
 	@Option(names = "--dry-run", description = "Only show the change. With --json, the field dryRun is true.")

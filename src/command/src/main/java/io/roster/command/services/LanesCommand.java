@@ -124,7 +124,7 @@ public final class LanesCommand extends Subcommand implements Callable<Integer> 
 			@Option(names = "--from", paramLabel = "SHARE",
 					description = "Change nothing unless the lane has this share.") @Nullable String from,
 			@Option(names = "--why", paramLabel = "REASON",
-					description = "The reason, for the console and the change log.") @Nullable String why) {
+					description = "The reason, which is recorded with the change.") @Nullable String why) {
 		JsonObject body = new JsonObject();
 		body.put("percent", Double.valueOf(parsePercent(share)));
 		String condition = (from != null) ? "?ifPercent=" + parsePercent(from) : "";

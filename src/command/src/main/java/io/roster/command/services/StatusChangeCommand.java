@@ -30,7 +30,7 @@ abstract class StatusChangeCommand extends Subcommand implements Runnable {
 			description = "All instances with this address, in place of SERVICE and INSTANCE.")
 	@Nullable String host;
 
-	@Option(names = "--why", paramLabel = "REASON", description = "The reason, for the console and the change log.")
+	@Option(names = "--why", paramLabel = "REASON", description = "The reason, which is recorded with the change.")
 	@Nullable String why;
 
 	@Option(names = "--dry-run", description = "With --host: only show what would change.")

@@ -31,7 +31,7 @@ public final class TasksCommand extends Subcommand implements Callable<Integer> 
 
 	private static final String TASK_HELP = "The name of a task, such as Billing.sendInvoices, or its id.";
 
-	private static final String WHY_HELP = "The reason, for the audit trail.";
+	private static final String WHY_HELP = "The reason, which is recorded with the change.";
 
 	@Parameters(arity = "0..1", paramLabel = "TASK", description = TASK_HELP)
 	@Nullable String task;

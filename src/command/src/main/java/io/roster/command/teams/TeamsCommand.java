@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 		description = "Show the teams that share the ensemble, with their use and quota. Add and remove teams.")
 public final class TeamsCommand extends Subcommand implements Runnable {
 
-	private static final String WHY = "The reason, for the console and the change log.";
+	private static final String WHY = "The reason, which is recorded with the change.";
 
 	private static final Pattern SIZE = Pattern.compile("(\\d{1,9}) ?(B|KB|MB|GB)");
 
