@@ -53,7 +53,7 @@ record MissedRule(TaskReport report, TaskHistory history, Instant scheduleSince,
 		if (notStarted != null) {
 			return hasRunSince(notStarted) ? Task.Missed.Cause.HANGING : Task.Missed.Cause.NOT_STARTED;
 		}
-		Instant skipped = findSkip(after);
+		Instant skipped = findSkip(later(after, lastKept()));
 		if (skipped != null) {
 			return hasRunSince(skipped) ? Task.Missed.Cause.HANGING : Task.Missed.Cause.SKIPPED;
 		}
@@ -80,6 +80,15 @@ record MissedRule(TaskReport report, TaskHistory history, Instant scheduleSince,
 			.map(Run::start)
 			.filter(after::isBefore)
 			.findFirst()
+			.orElse(null);
+	}
+
+	/** The keep that has skipped an occurrence also covers those since its run. */
+	private @Nullable Instant lastKept() {
+		return this.history.runs()
+			.filter((run) -> run.reason() == Run.Reason.KEPT)
+			.map(Run::start)
+			.max(Instant::compareTo)
 			.orElse(null);
 	}
 

@@ -41,6 +41,8 @@ class MissedRuleTests {
 					due during a long success      | 9000   | 300    | 400       |         |       |             | SUCCEEDED 100 800
 					skipped during a long success  | 9000   | 300    | 400       |         |       |             | SUCCEEDED 100 800, SKIPPED/BUSY 400
 					keepAtLeast                    | 200    | 10     | 190       |         |       |             | SUCCEEDED 10 11, SKIPPED/KEPT 190
+					an outage within keepAtLeast   | 200    | 10     | 190       |         |       |             | SUCCEEDED 10 11, SKIPPED/LATE 100, SKIPPED/KEPT 190
+					a skip after keepAtLeast       | 200    | 10     | 190       |         |       | SKIPPED     | SUCCEEDED 10 11, SKIPPED/KEPT 100, SKIPPED/BUSY 190
 					paused                         | 200    | 10     | 190       |         | on    |             | SKIPPED/BUSY 100
 					just resumed                   | 200    | 10     | 190       |         | 150   |             | SKIPPED/BUSY 190
 					a resumed nightly task         | 180000 | 86400  | 86500     |         | 90000 |             | SKIPPED/BUSY 100, SKIPPED/PAUSED 86500
