@@ -103,6 +103,10 @@ access:
   #       applications: [orders, orders-*]
   apiKeys: []
 
+  # Whether viewers and clients see all configuration values, with masks only for the passwords that Roster
+  # recognizes. By default they see only booleans, numbers, durations, sizes, log levels and placeholders.
+  showValuesToViewers: false
+
   # Settings for accepting JSON Web Tokens in addition to API keys.
   jwt:
     # URI of the tokens' issuer. If empty, JSON Web Tokens are not accepted.

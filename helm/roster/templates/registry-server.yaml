@@ -2,6 +2,10 @@
 {{ include "roster.callers" $ }}
 {{ include "roster.signIn" $ }}
 {{ include "roster.ensembleService" $ }}
+{{- if .Values.access.showValuesToViewers }}
+- name: ROSTER_CONFIG_SHOWVALUESTOVIEWERS
+  value: "true"
+{{- end }}
 {{- if not .Values.externalEnsemble.connectString }}
 - name: ROSTER_ZOOKEEPER_OWNENSEMBLE
   value: "true"

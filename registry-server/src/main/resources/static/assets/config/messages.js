@@ -4,8 +4,8 @@ import { addMessages } from '../i18n.js';
 
 addMessages({
   en: {
-    'config.about': 'Running applications get each change at once. Passwords are masked, and only ' +
-      'those who may configure the application can show them.',
+    'config.about': 'Running applications get each change at once. Values that could be secrets ' +
+      'are masked, and only those who may configure the application can show them.',
     'config.applications': 'Applications',
     'config.none': 'No application has configuration yet.',
     'config.all': 'for all applications',
@@ -174,7 +174,7 @@ addMessages({
     'config.refusal.more': '{names} and {more} more',
   },
   zh: {
-    'config.about': '运行中的应用会立即收到修改。密码以掩码显示，只有有权配置该应用的人可以查看。',
+    'config.about': '运行中的应用会立即收到修改。可能是机密的值以掩码显示，只有有权配置该应用的人可以查看。',
     'config.applications': '应用',
     'config.none': '这里还没有任何应用的配置。',
     'config.all': '对所有应用生效',

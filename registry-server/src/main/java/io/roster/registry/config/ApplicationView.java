@@ -1,7 +1,5 @@
 package io.roster.registry.config;
 
-import java.util.HashMap;
-import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,7 +27,8 @@ record ApplicationView(
 		@Schema(description = "How many running instances import these properties, or do not report",
 				example = "3") int instances,
 		@Schema(description = "A similar name that instances have, if this one has none",
-				example = "bikesvc") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nearest)
+				example = "bikesvc") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable String nearest,
+		@Schema(description = "True if the caller sees only the values that cannot be secrets. Missing otherwise") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean restricted)
 		implements
 			Maskable {
 
@@ -38,15 +37,12 @@ record ApplicationView(
 		if (!access.masksByRole()) {
 			return this;
 		}
-		Map<String, String> values = new HashMap<>();
-		this.properties.forEach((key, property) -> values.put(key, property.value()));
-		ReportedReasons reasons = new ReportedReasons(values);
 		SortedMap<String, PropertyView> shown = new TreeMap<>(this.properties);
-		shown.replaceAll((_, property) -> property.maskedFor(access, reasons::mask));
+		shown.replaceAll((_, property) -> property.maskedFor(access));
 		SortedMap<String, UsageView> shownDeleted = new TreeMap<>(this.deleted);
-		shownDeleted.replaceAll((_, usage) -> usage.withReasons(reasons::mask));
+		shownDeleted.replaceAll((_, usage) -> usage.maskedFor(access));
 		return new ApplicationView(this.revision, this.stale, this.ageMs, this.application, shown, this.lists,
-				shownDeleted, this.instances, this.nearest);
+				shownDeleted, this.instances, this.nearest, access.hides(this.application) ? true : null);
 	}
 
 }

@@ -34,7 +34,7 @@ import org.springframework.web.bind.annotation.RestController;
 @Tag(name = "Configuration",
 		description = "Configuration that running applications receive immediately, in the layout of "
 				+ "spring-cloud-zookeeper-config. Credentials that may configure an application need no operator role "
-				+ "to change it, and get its secrets. Others get a mask.")
+				+ "to change it, and get its secrets. Others see only the values that cannot be secrets.")
 @RestController
 @RequestMapping("/api/v1/config")
 @RequiredArgsConstructor

@@ -10,6 +10,7 @@ import io.roster.registry.shared.findings.FindingSource;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.SecretAccess;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -42,21 +43,20 @@ class ConfigFindingSource implements FindingSource {
 		missed.applications().forEach((each) -> report.add(toFinding(each).with("total", missed.count())));
 		RefusalsView refusals = this.views.refusals();
 		for (RefusalsView.Refused refused : refusals.properties()) {
-			Finding masked = toFinding(refused, refused.maskedReason(), refusals.count());
-			report.add(toFinding(refused, refused.reason(), refusals.count()).maskedAs(masked));
+			report.add(toFinding(refused, refusals.count()).maskedBy(new RefusalMasking(refused, refusals.count())));
 		}
 	}
 
-	private static Finding toFinding(RefusalsView.Refused refused, @Nullable String reason, int total) {
+	private static Finding toFinding(RefusalsView.Refused refused, int total) {
 		String text = "%s: %s%s is refused by %s: %s".formatted(refused.application(),
 				refused.deleted() ? "the deletion of " : "", refused.key(),
 				Sentences.count(refused.instances(), "instance"),
-				Objects.requireNonNullElse(reason, "no reason given"));
+				Objects.requireNonNullElse(refused.reason(), "no reason given"));
 		return Finding.of("refused", Level.WARNING, refused.application(), text)
 			.with("key", refused.key())
 			.with("deleted", refused.deleted())
 			.with("instances", refused.instances())
-			.with("reason", reason)
+			.with("reason", refused.reason())
 			.with("total", total);
 	}
 
@@ -70,6 +70,15 @@ class ConfigFindingSource implements FindingSource {
 			.withDetail("Other values may still be in use for %s."
 				.formatted(Sentences.names(application.keys(), application.keyCount())))
 			.with("application", application);
+	}
+
+	private record RefusalMasking(RefusalsView.Refused refused, int total) implements Finding.Masking {
+
+		@Override
+		public Finding findingFor(SecretAccess access) {
+			return toFinding(this.refused.maskedFor(access), this.total);
+		}
+
 	}
 
 }

@@ -12,6 +12,7 @@ import io.roster.coordination.Snapshot;
 import io.roster.registry.config.file.FileSelection;
 import io.roster.registry.config.usage.ContextUsage;
 import io.roster.registry.config.usage.RefusedValue;
+import io.roster.registry.config.usage.ReportedReason;
 import io.roster.registry.config.usage.Reports;
 import io.roster.registry.config.usage.Usage;
 import io.roster.registry.config.usage.UsageView;
@@ -98,7 +99,7 @@ public class ConfigViews {
 			similarName = this.usage.findSimilarName(application);
 		}
 		return new ApplicationView(revision, stale, ageMs, application, properties, new StoredLists(stored).versions(),
-				deleted, contextUsage.countInstances(), similarName);
+				deleted, contextUsage.countInstances(), similarName, null);
 	}
 
 	private SortedMap<String, UsageView> findDeletedProperties(ConfigSnapshot config, String application,
@@ -137,24 +138,16 @@ public class ConfigViews {
 	private RefusalsView refusals(Snapshot snapshot) {
 		List<RefusedValue> all = snapshot.loaded() ? this.reports.findRefusedValues() : List.of();
 		Map<String, Map<String, PropertyNodes>> stored = new HashMap<>();
-		Map<String, ReportedReasons> reasons = new HashMap<>();
 		List<RefusalsView.Refused> listed = new ArrayList<>();
 		for (RefusedValue value : all.subList(0, Math.min(all.size(), MAX_LISTED_REFUSALS))) {
 			Map<String, PropertyNodes> properties = stored.computeIfAbsent(this.tree.pathOf(value.application()),
 					(path) -> PropertyNodes.findBelow(snapshot, path));
 			boolean isDeleted = !properties.containsKey(value.key());
-			String reason = value.reason();
-			ReportedReasons ofApplication = reasons.computeIfAbsent(value.application(), (_) -> reasonsOf(properties));
-			listed.add(new RefusalsView.Refused(value.application(), value.key(), isDeleted, value.instances(), reason,
-					(reason != null) ? ofApplication.mask(reason) : null));
+			ReportedReason reason = value.reason();
+			listed.add(new RefusalsView.Refused(value.application(), value.key(), isDeleted, value.instances(),
+					(reason != null) ? reason.text() : null, reason));
 		}
 		return new RefusalsView(all.size(), List.copyOf(listed));
-	}
-
-	private static ReportedReasons reasonsOf(Map<String, PropertyNodes> properties) {
-		Map<String, String> values = new HashMap<>();
-		properties.forEach((key, nodes) -> values.put(key, nodes.value()));
-		return new ReportedReasons(values);
 	}
 
 }

@@ -13,7 +13,6 @@ import io.roster.coordination.Snapshot;
 import io.roster.registry.shared.changes.ChangeLogEntry;
 import io.roster.registry.shared.secrets.Maskable;
 import io.roster.registry.shared.secrets.SecretAccess;
-import io.roster.registry.shared.secrets.SecretRule;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -43,7 +42,7 @@ record FoundProperties(@Schema(description = "The number of all matches", exampl
 		for (Node application : values.children(root)) {
 			PropertyNodes.findBelow(values, application.path()).forEach((key, nodes) -> {
 				String stored = nodes.value();
-				String value = access.masks(application.name()) ? SecretRule.mask(key, stored) : stored;
+				String value = access.mask(application.name(), key, stored);
 				if (key.toLowerCase(Locale.ROOT).contains(wanted) || value.toLowerCase(Locale.ROOT).contains(wanted)) {
 					matches.add(new Match(application.name(), key, ChangeLogEntry.truncate(value),
 							excerpt(value, literal), value.equals(stored) ? null : true));

@@ -1,9 +1,7 @@
 package io.roster.registry.config;
 
 import java.time.Instant;
-import java.util.Map;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -33,14 +31,10 @@ record PropertyView(@Schema(description = "The value", example = "2.50") String 
 
 	@Override
 	public PropertyView maskedFor(SecretAccess access) {
-		return maskedFor(access, new ReportedReasons(Map.of())::mask);
-	}
-
-	PropertyView maskedFor(SecretAccess access, UnaryOperator<String> reasons) {
 		Shown shown = access.show(this.key.application(), this.key.key(), null, this.value);
 		return new PropertyView(Objects.requireNonNull(shown.value()), this.version, this.by, this.reason, this.at,
-				(this.refused != null) ? this.refused.withReasons(reasons) : null,
-				(this.usage != null) ? this.usage.withReasons(reasons) : null,
+				(this.refused != null) ? this.refused.maskedFor(access) : null,
+				(this.usage != null) ? this.usage.maskedFor(access) : null,
 				(this.masked != null) ? this.masked : shown.masked(), this.key);
 	}
 

@@ -4,6 +4,7 @@ import java.util.List;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.config.usage.ReportedReason;
 import io.roster.registry.shared.secrets.Maskable;
 import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -31,14 +32,14 @@ public record RefusalsView(@Schema(description = "How many there are", example =
 			@Schema(description = "How many instances refuse it", example = "2") int instances,
 			@Schema(description = "The reason of one of them",
 					example = "'3,20' is not a number") @Nullable String reason,
-			@JsonIgnore @Nullable String maskedReason) {
+			@JsonIgnore @Nullable ReportedReason reported) {
 
 		Refused maskedFor(SecretAccess access) {
-			if (!access.masksByRole()) {
+			if (this.reported == null) {
 				return this;
 			}
-			return new Refused(this.application, this.key, this.deleted, this.instances, this.maskedReason,
-					this.maskedReason);
+			return new Refused(this.application, this.key, this.deleted, this.instances, this.reported.textFor(access),
+					this.reported);
 		}
 
 	}

@@ -74,13 +74,14 @@ public final class ContextUsage {
 		if (refusals.isEmpty()) {
 			return null;
 		}
-		List<String> reasons = refusals.stream()
+		List<ReportedReason> reasons = refusals.stream()
 			.map((each) -> each.entry().reason())
 			.filter(Objects::nonNull)
 			.distinct()
 			.limit(MAX_EXAMPLES)
 			.toList();
-		return new RefusalView(refusals.size(), countInstances(), reasons);
+		return new RefusalView(refusals.size(), countInstances(),
+				reasons.stream().map(ReportedReason::text).distinct().toList(), reasons);
 	}
 
 	/**
@@ -102,7 +103,7 @@ public final class ContextUsage {
 			Report report = mention.report();
 			if (report.revision() >= version) {
 				tally.add(mention.entry().state(), 1,
-						Stream.of(new Example(report.instance(), mention.entry().reason())));
+						Stream.of(Example.of(report.instance(), mention.entry().reason())));
 				counted.add(report);
 			}
 		}
@@ -111,7 +112,7 @@ public final class ContextUsage {
 		addRemainingReports(tally, this.reports.incomplete(), version, counted, counted.size() - complete,
 				UseState.UNKNOWN);
 		tally.add(UseState.UNKNOWN, this.silent.count(),
-				this.silent.names().stream().map((name) -> new Example(name, null)));
+				this.silent.names().stream().map((name) -> Example.of(name, null)));
 		if (this.isSharedContext) {
 			tally.ignoreUnreadIfAnyReads();
 		}
@@ -162,7 +163,7 @@ public final class ContextUsage {
 	}
 
 	private static Example toExample(Report report) {
-		return new Example(report.instance(), null);
+		return Example.of(report.instance(), null);
 	}
 
 	/**

@@ -10,5 +10,5 @@ import org.jspecify.annotations.Nullable;
  * @param instances the number of instances that refuse the change
  * @param reason the reason that one of these instances reports
  */
-public record RefusedValue(String application, String key, int instances, @Nullable String reason) {
+public record RefusedValue(String application, String key, int instances, @Nullable ReportedReason reason) {
 }

@@ -40,10 +40,12 @@ record Report(String application, @Nullable String instance, long revision, Set<
 		}
 		Map<List<String>, Entry> entries = new LinkedHashMap<>();
 		for (Refused each : report.refused()) {
-			keepWorst(entries, new Entry(each.context(), each.property(), UseState.REFUSED, each.reason()));
+			keepWorst(entries, new Entry(each.context(), each.property(), UseState.REFUSED,
+					ReportedReason.of(each.property(), each.reason(), each.quoted())));
 		}
 		for (Note each : report.notes()) {
-			keepWorst(entries, new Entry(each.context(), each.property(), stateOf(each), each.reason()));
+			keepWorst(entries, new Entry(each.context(), each.property(), stateOf(each),
+					ReportedReason.of(each.property(), each.reason(), each.quoted())));
 		}
 		List<Note> missed = report.notes().stream().filter(Note::isMissedAtStart).toList();
 		// The list of contexts may be truncated, and each entry must belong to an
@@ -84,7 +86,7 @@ record Report(String application, @Nullable String instance, long revision, Set<
 	 * @param state the state of the value in the instance
 	 * @param reason the explanation for the state, if any
 	 */
-	record Entry(String context, String property, UseState state, @Nullable String reason) {
+	record Entry(String context, String property, UseState state, @Nullable ReportedReason reason) {
 	}
 
 }

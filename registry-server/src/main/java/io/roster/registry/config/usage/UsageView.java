@@ -1,10 +1,11 @@
 package io.roster.registry.config.usage;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -25,10 +26,10 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 				Stream.concat(this.warnings.stream(), Stream.of(warning)).toList());
 	}
 
-	/** Returns a copy in which the function has replaced each reason. */
-	public UsageView withReasons(UnaryOperator<String> replacement) {
-		return new UsageView(this.instances,
-				this.states.stream().map((group) -> group.withReasons(replacement)).toList(), this.warnings);
+	/** Returns a copy with the reasons as the caller may see them. */
+	public UsageView maskedFor(SecretAccess access) {
+		return new UsageView(this.instances, this.states.stream().map((group) -> group.maskedFor(access)).toList(),
+				this.warnings);
 	}
 
 	/**
@@ -41,9 +42,9 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 			@Schema(description = "How many instances", example = "3") int count,
 			@Schema(description = "Up to 10 of them") List<Example> examples) {
 
-		Group withReasons(UnaryOperator<String> replacement) {
+		Group maskedFor(SecretAccess access) {
 			return new Group(this.state, this.count,
-					this.examples.stream().map((each) -> each.withReason(replacement)).toList());
+					this.examples.stream().map((each) -> each.maskedFor(access)).toList());
 		}
 
 	}
@@ -56,10 +57,16 @@ public record UsageView(@Schema(description = "The sum of all states", example =
 	public record Example(
 			@Schema(description = "Missing if the instance does not name itself",
 					example = "10.0.0.7:8790") @Nullable String instance,
-			@Schema(example = "'3,20' is not a number") @Nullable String reason) {
+			@Schema(example = "'3,20' is not a number") @Nullable String reason,
+			@JsonIgnore @Nullable ReportedReason reported) {
 
-		Example withReason(UnaryOperator<String> replacement) {
-			return (this.reason != null) ? new Example(this.instance, replacement.apply(this.reason)) : this;
+		static Example of(@Nullable String instance, @Nullable ReportedReason reason) {
+			return new Example(instance, (reason != null) ? reason.text() : null, reason);
+		}
+
+		Example maskedFor(SecretAccess access) {
+			return (this.reported != null) ? new Example(this.instance, this.reported.textFor(access), this.reported)
+					: this;
 		}
 
 	}

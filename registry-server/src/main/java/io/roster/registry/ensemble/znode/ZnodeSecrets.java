@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.stereotype.Component;
 
 /**
- * Applies the {@link SecretRule} to the data of znodes. The path serves as the key.
+ * Applies the {@link SecretRule} to the data of znodes. The path serves as the key. A
+ * stored value is hidden from the same callers as in the configuration API.
  */
 @Component
 @RequiredArgsConstructor
@@ -34,7 +35,9 @@ class ZnodeSecrets {
 			return znode;
 		}
 		String text = textOf(znode.bytes());
-		String masked = mask(znode.path(), text);
+		String application = applicationOf(znode.path());
+		String masked = (application != null && access.hides(application))
+				? access.mask(application, keyOf(znode.path(), application), text) : mask(znode.path(), text);
 		if (masked.equals(text)) {
 			return znode;
 		}
@@ -60,8 +63,7 @@ class ZnodeSecrets {
 		}
 		String application = applicationOf(path);
 		if (application != null) {
-			String below = path.substring(this.roots.config().length() + 1 + application.length());
-			return SecretRule.mask(ConfigZnodes.keyOf(below.replaceFirst("^/", "")), text);
+			return SecretRule.mask(keyOf(path, application), text);
 		}
 		if (RECORD.matcher(path).find()) {
 			return SecretRule.MASK;
@@ -70,6 +72,11 @@ class ZnodeSecrets {
 		boolean isNamedByUser = ZnodeRoots.isIn(path, this.roots.instances())
 				|| ZnodeRoots.isIn(path, this.roots.services()) || ZnodeRoots.isIn(path, this.roots.locks());
 		return SecretRule.mask(isNamedByUser ? "" : ConfigZnodes.keyOf(path), text);
+	}
+
+	private String keyOf(String path, String application) {
+		String below = path.substring(this.roots.config().length() + 1 + application.length());
+		return ConfigZnodes.keyOf(below.replaceFirst("^/", ""));
 	}
 
 	private @Nullable String applicationOf(String path) {

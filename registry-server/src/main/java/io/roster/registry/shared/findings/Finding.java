@@ -27,7 +27,7 @@ public record Finding(
 				example = "search: 1 of 3 instances has died (session ended).") String text,
 		@Schema(description = "A second sentence, if there is one",
 				example = "Affected callers: shop.") @Nullable String detail,
-		@JsonIgnore @Nullable Finding masked) {
+		@JsonIgnore @Nullable Masking masked) {
 
 	public static Finding of(String kind, Level level, String subject, String text) {
 		return new Finding(kind, level, subject, Map.of(), text, null, null);
@@ -53,12 +53,22 @@ public record Finding(
 	/**
 	 * Returns a copy that is replaced for callers who may not read all secrets.
 	 */
-	public Finding maskedAs(Finding masked) {
+	public Finding maskedBy(Masking masked) {
 		return new Finding(this.kind, this.level, this.subject, this.arguments, this.text, this.detail, masked);
 	}
 
 	public Finding maskedFor(SecretAccess access) {
-		return (this.masked != null && access.masksByRole()) ? this.masked : this;
+		return (this.masked != null && access.masksByRole()) ? this.masked.findingFor(access) : this;
+	}
+
+	/**
+	 * Words a finding for a caller. Implement it with a record, because findings are
+	 * compared.
+	 */
+	public interface Masking {
+
+		Finding findingFor(SecretAccess access);
+
 	}
 
 	/**

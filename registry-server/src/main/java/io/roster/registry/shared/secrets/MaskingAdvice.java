@@ -2,6 +2,7 @@ package io.roster.registry.shared.secrets;
 
 import jakarta.servlet.http.HttpServletRequest;
 import jakarta.servlet.http.HttpServletResponse;
+import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.core.MethodParameter;
@@ -21,17 +22,20 @@ import org.springframework.web.servlet.mvc.method.annotation.ResponseBodyAdvice;
  * Masks each {@link Maskable} answer of any controller.
  */
 @ControllerAdvice
+@RequiredArgsConstructor
 class MaskingAdvice implements ResponseBodyAdvice<Object>, HandlerInterceptor, WebMvcConfigurer {
+
+	private final ViewerProperties properties;
 
 	@Override
 	public void addInterceptors(InterceptorRegistry registry) {
 		registry.addInterceptor(this).addPathPatterns("/api/v1/**");
 	}
 
-	/** Rejects an invalid header before the request has changed anything. */
+	/** Decides the access, and rejects an invalid header before anything is changed. */
 	@Override
 	public boolean preHandle(HttpServletRequest request, HttpServletResponse response, Object handler) {
-		SecretAccess.of(request);
+		SecretAccess.decide(request, this.properties.showValuesToViewers());
 		return true;
 	}
 

@@ -17,17 +17,18 @@ import org.springframework.http.HttpMethod;
 
 /**
  * Decides whether the caller of a request gets secrets or masks. An operator gets all
- * secrets, and others get those of their {@link ApplicationGrant}. Both can ask for masks
- * instead.
+ * secrets, and others get those of their {@link ApplicationGrant}. Both can ask for the
+ * best-effort masks of the {@link SecretRule} instead. For all other applications, the
+ * {@link ViewerRule} applies, unless the {@link ViewerProperties} turn it off.
  */
 @RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 public final class SecretAccess {
 
 	/** The description of the field {@code masked}. */
-	public static final String MASKED = "True if a secret is replaced with ******. Missing otherwise";
+	public static final String MASKED = "True if a value, or a secret in it, is replaced with ******. Missing otherwise";
 
 	/** The access of a viewer. */
-	public static final SecretAccess NONE = new SecretAccess(true, ApplicationGrant.NONE, false);
+	public static final SecretAccess NONE = new SecretAccess(true, true, ApplicationGrant.NONE, null);
 
 	static final String HEADER = "Roster-Secrets";
 
@@ -40,10 +41,13 @@ public final class SecretAccess {
 
 	private final boolean masks;
 
-	/** The applications whose secrets are not masked. */
+	/** Whether the {@link ViewerRule} applies outside the grant. */
+	private final boolean hides;
+
+	/** The applications that the caller may configure. */
 	private final ApplicationGrant grant;
 
-	private final boolean rejectsMasks;
+	private final @Nullable String wish;
 
 	/**
 	 * Returns the access of a request, which is decided once.
@@ -53,13 +57,15 @@ public final class SecretAccess {
 		if (request.getAttribute(SecretAccess.class.getName()) instanceof SecretAccess decided) {
 			return decided;
 		}
+		return decide(request, false);
+	}
+
+	static SecretAccess decide(HttpServletRequest request, boolean showValuesToViewers) {
 		String wish = wishOf(request);
-		boolean masks = MASK.equals(wish) || !request.isUserInRole(Role.OPERATOR.text());
-		ApplicationGrant grant = Caller.of(request)
-			.filter((_) -> !MASK.equals(wish))
-			.map(Caller::grant)
-			.orElse(ApplicationGrant.NONE);
-		SecretAccess access = new SecretAccess(masks, grant, SHOW.equals(wish));
+		boolean isOperator = request.isUserInRole(Role.OPERATOR.text());
+		ApplicationGrant grant = Caller.of(request).map(Caller::grant).orElse(ApplicationGrant.NONE);
+		SecretAccess access = new SecretAccess(MASK.equals(wish) || !isOperator, !isOperator && !showValuesToViewers,
+				grant, wish);
 		request.setAttribute(SecretAccess.class.getName(), access);
 		return access;
 	}
@@ -79,12 +85,16 @@ public final class SecretAccess {
 
 	/** Returns this access for a stream, which cannot be refused once it has begun. */
 	public SecretAccess forStream() {
-		return new SecretAccess(this.masks, this.grant, false);
+		return new SecretAccess(this.masks, this.hides, this.grant, MASK.equals(this.wish) ? MASK : null);
+	}
+
+	/** Returns this access for a text that may belong to any application. */
+	public SecretAccess withoutGrant() {
+		return new SecretAccess(this.masks, this.hides, ApplicationGrant.NONE, this.wish);
 	}
 
 	/**
-	 * Returns whether the caller gets masks where only the role counts: in znodes, and in
-	 * the reason of a refusal, which can quote a value of another application.
+	 * Returns whether the caller gets masks where only the role counts, as in znodes.
 	 */
 	public boolean masksByRole() {
 		return this.masks;
@@ -100,7 +110,33 @@ public final class SecretAccess {
 	 * @param application its name, with or without a profile
 	 */
 	public boolean masks(String application) {
-		return this.masks && !this.grant.includes(application);
+		return this.masks && (MASK.equals(this.wish) || !this.grant.includes(application));
+	}
+
+	/**
+	 * Returns whether the caller sees only those values of an application that cannot be
+	 * secrets.
+	 * @param application its name, with or without a profile
+	 */
+	public boolean hides(String application) {
+		return this.hides && !this.grant.includes(application);
+	}
+
+	/** Returns a value as the caller gets it, even if the caller accepts no mask. */
+	public String mask(String application, String key, String value) {
+		return mask(application, key, value, SecretRule::mask);
+	}
+
+	/** Returns a value, which may have been truncated, as {@link #mask} does. */
+	public String maskTruncated(String application, String key, String value) {
+		return mask(application, key, value, SecretRule::maskTruncated);
+	}
+
+	private String mask(String application, String key, String value, BinaryOperator<String> bestEffort) {
+		if (hides(application)) {
+			return ViewerRule.mask(key, value);
+		}
+		return masks(application) ? bestEffort.apply(key, value) : value;
 	}
 
 	/**
@@ -108,8 +144,8 @@ public final class SecretAccess {
 	 * @param subject the name of the masked thing, for the refusal
 	 */
 	public void requireMaskAccepted(String subject) {
-		if (this.rejectsMasks) {
-			String detail = "%s contains a secret, which is shown to the role operator alone.".formatted(subject);
+		if (SHOW.equals(this.wish)) {
+			String detail = "%s may contain a secret, so it is shown to the role operator alone.".formatted(subject);
 			if (!this.grant.isEmpty()) {
 				detail += " These credentials get only the secrets in the configuration of %s."
 					.formatted(String.join(", ", this.grant.names()));
@@ -130,11 +166,8 @@ public final class SecretAccess {
 
 	private Shown show(String application, String key, @Nullable String before, @Nullable String value,
 			BinaryOperator<String> rule) {
-		if (!masks(application)) {
-			return new Shown(before, value, null);
-		}
-		String shownBefore = (before != null) ? rule.apply(key, before) : null;
-		String shownValue = (value != null) ? rule.apply(key, value) : null;
+		String shownBefore = (before != null) ? mask(application, key, before, rule) : null;
+		String shownValue = (value != null) ? mask(application, key, value, rule) : null;
 		if (Objects.equals(before, shownBefore) && Objects.equals(value, shownValue)) {
 			return new Shown(before, value, null);
 		}

@@ -14,8 +14,12 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.util.StringUtils;
 
 /**
- * The rule that says which values, or parts of values, are secret. The time of each
- * method is linear in the length of the value.
+ * The best-effort masks, which keep usual passwords off the screens and out of the logs
+ * of callers who may read them. The time of each method is linear in the length of the
+ * value.
+ * <p>
+ * These patterns are frozen: do not add any. No list recognizes every secret, so the
+ * {@link ViewerRule} protects the values from other callers.
  */
 public final class SecretRule {
 
@@ -76,6 +80,9 @@ public final class SecretRule {
 	/** Matches a name and the sign that assigns a value to it. */
 	private static final Pattern ASSIGNMENT = Pattern.compile("(?<![\\w.-])([\\w.-]++)([\"']?+ *+[=:] *+)");
 
+	/** Matches a PEM block, which may have been truncated. Group 1 is its content. */
+	private static final Pattern PEM = Pattern.compile("(?s)-----BEGIN [A-Z0-9 ]{1,40}+-----((?:(?!-----END ).)++)");
+
 	/** A text that the rule masks wherever it masks anything. */
 	private static final String PROBE = "qqqqqqqqqqzzzzzzzzzzxxxxxxxxxx";
 
@@ -84,7 +91,7 @@ public final class SecretRule {
 
 	/**
 	 * Returns the value without its secrets. A secret key masks the whole value. In any
-	 * other value, only the passwords are masked.
+	 * other value, only the passwords and PEM blocks are masked.
 	 */
 	public static String mask(String key, String value) {
 		if (ENCRYPTED.matcher(value).matches()) {
@@ -93,7 +100,7 @@ public final class SecretRule {
 		if (isSecretName(key) && isPlain(value)) {
 			return MASK;
 		}
-		return maskAssignments(maskUrls(value));
+		return maskAssignments(maskUrls(maskGroup(PEM, value, (_) -> MASK)));
 	}
 
 	/**

@@ -1,7 +1,9 @@
 package io.roster.registry.shared.changes;
 
-import io.roster.registry.shared.secrets.SecretAccess;
-import io.roster.registry.shared.secrets.SecretAccess.Shown;
+import java.util.Objects;
+import java.util.stream.Stream;
+
+import io.roster.registry.shared.secrets.SecretRule;
 import org.junit.jupiter.api.Test;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -43,12 +45,13 @@ class ShortValuesTests {
 		assertThat(ShortValues.of("password", "old", "new")).isEqualTo(new ShortValues("old", "new"));
 	}
 
-	/** Returns both values as a viewer gets them. */
+	/** Returns both values with the best-effort masks. */
 	private static String[] shown(String before, String value) {
 		ChangeLogEntry entry = ChangeLogEntry.ofProperty("/config/a/url", "a", "url", before, value,
 				new Author("ann", null));
-		Shown shown = SecretAccess.NONE.showTruncated("a", "url", entry.before(), entry.value());
-		return new String[] { shown.before(), shown.value() };
+		return Stream.of(entry.before(), entry.value())
+			.map((text) -> SecretRule.maskTruncated("url", Objects.requireNonNull(text)))
+			.toArray(String[]::new);
 	}
 
 }

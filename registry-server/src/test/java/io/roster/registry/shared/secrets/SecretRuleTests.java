@@ -38,6 +38,7 @@ class SecretRuleTests {
 					url                        | jdbc:oracle:thin:ann/hunter2@db:1521/a   | jdbc:oracle:thin:ann/******@db:1521/a
 					sasl.jaas.config           | Plain required password="h\\"2" a="b";   | Plain required password="******" a="b";
 					json                       | {"password": "hunter2", "a": 1}          | {"password": "******", "a": 1}
+					tls                        | -----BEGIN A KEY-----h2-----END A KEY----- | -----BEGIN A KEY-----******-----END A KEY-----
 					data                       | password: hunter2                        | password: ******
 					""")
 	void masksASecret(String key, String value, String masked) {

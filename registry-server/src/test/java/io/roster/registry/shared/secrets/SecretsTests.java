@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Base64;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,6 +54,11 @@ class SecretsTests {
 	private static final Map<String, String> SHAPES = Map.of("db.password", "%s", "mq.url", "amqp://ann:%s@mq/a",
 			"login", "${DB_PASSWORD:%s}", "db.url", "jdbc:mysql://db/a?password=%s&ssl=on", "long.url",
 			"amqp://" + "a".repeat(85) + ":%s@mq/a");
+
+	/** Secrets that no pattern recognizes, and a PEM block. */
+	private static final Map<String, String> LIBRARY_SHAPES = Map.of("stripe.key", "sk_%s", "tls.pem",
+			"-----BEGIN PRIVATE KEY-----\n%s\n-----END PRIVATE KEY-----", "spring.rabbitmq.addresses", "ann:%s@mq",
+			"kafka.basic.auth.user.info", "ann:%s", "gateway.filter", "AddRequestHeader=Authorization, Bearer %s");
 
 	private final TestKey viewerKey = TestKey.make("vic", "viewer");
 
@@ -120,7 +126,7 @@ class SecretsTests {
 		this.nodes.write("/config/shop/nested/secret", SECRET);
 		this.nodes.write("/jobs/api-key", SECRET);
 		this.nodes.write("/jobs/roster/config/other/password/v0000000000", body("value", SECRET));
-		refuse("shop", "size", "password: '" + SECRET + "' 1' size must be between 20 and 30");
+		refuse("shop", "size", "password: '" + SECRET + "' 1' size must be between 20 and 30", "null");
 		List<String> keys = Stream.concat(SHAPES.keySet().stream(), Stream.of("gone.token", "nested.secret")).toList();
 		List<String> paths = new ArrayList<>(List.of("/config/shop/nested/secret", "/jobs/api-key",
 				"/jobs/roster/config/other/password/v0000000000", "/roster/config/shop/db.password/v0000000000"));
@@ -159,6 +165,40 @@ class SecretsTests {
 		assertThat(read("/api/v1/console/stream?secrets=mask", true, this.operator)).contains(MASK)
 			.doesNotContain(SECRET);
 		Problems.assertProblem(this.api.get("/api/v1/ensemble/backup", this.client), 403, "forbidden");
+	}
+
+	@Test
+	void noRouteOrStreamShowsAViewerAnyText() throws Exception {
+		String secret = "sesame";
+		List<String> versions = new ArrayList<>();
+		for (Map.Entry<String, String> shape : LIBRARY_SHAPES.entrySet()) {
+			String key = shape.getKey();
+			put("pay/" + key, shape.getValue().formatted(secret + "-old"));
+			versions.add(put("pay/" + key, shape.getValue().formatted(secret + "-new")));
+		}
+		refuse("pay", "stripe.key", "'sk_sesame-new' is not a number", quoted("pay", "stripe.key", "sk_sesame-new"));
+		refuse("pay", "kafka.basic.auth.user.info", "'ann:sesame-new' is not a number", "null");
+		List<String> keys = List.copyOf(LIBRARY_SHAPES.keySet());
+		Map<String, List<String>> arguments = Map.of("application", List.of("pay"), "selected", List.of("pay"), "key",
+				keys, "version", versions, "search", keys, "path",
+				keys.stream().map((key) -> "/config/pay/" + key).toList());
+		for (Map.Entry<String, JsonNode> route : this.api.json("/v3/api-docs").get("paths").properties()) {
+			JsonNode get = route.getValue().path("get");
+			boolean isStream = get.at("/responses/200/content").has("text/event-stream");
+			for (String url : get.isMissingNode() ? List.<String>of() : urlsOf(route.getKey(), get, arguments)) {
+				for (String[] caller : List.of(this.viewer, this.neighbour)) {
+					assertThat(read(url, isStream, caller)).as(url).doesNotContain(secret);
+				}
+			}
+		}
+		for (String diff : List.of("config/pay/file/diff", "config/pay/files/diff", "config-files/diff")) {
+			Problems.assertProblem(this.api.send("POST", "/api/v1/" + diff, "{}", this.viewer), 403, "forbidden");
+		}
+		assertThat(json("/api/v1/config?search=" + secret, this.viewer).at("/found/total").asInt()).isZero();
+		assertThat(json("/api/v1/config?search=" + secret, this.maskedOperator).at("/found/total").asInt())
+			.isEqualTo(4);
+		assertThat(json(CONFIG + "pay", this.viewer).get("properties").propertyNames()).hasSameElementsAs(keys);
+		assertThat(json(CONFIG + "pay", this.viewer).get("restricted").asBoolean()).isTrue();
 	}
 
 	@Test
@@ -205,14 +245,24 @@ class SecretsTests {
 	}
 
 	@Test
-	void aReasonKeepsOnlyTheQuotationOfAnOrdinaryValue() throws Exception {
-		put("quoted/price", "3,20");
-		put("quoted/pin.secret", SECRET);
-		refuse("quoted", "price", "'3,20' is not a number (see the application's log)");
-		refuse("quoted", "pin.secret", "'" + SECRET + "' is not a number");
-		JsonNode properties = json(CONFIG + "quoted", this.viewer).get("properties");
-		assertThat(properties.at("/price/refused/reasons/0").asString()).startsWith("'3,20' is not a number");
-		assertThat(properties.at("/pin.secret/refused/reasons/0").asString()).isEqualTo("'******' is not a number");
+	void aReasonQuotesOnlyWhatTheCallerSees() throws Exception {
+		List<String> keys = List.of("price", "pin.secret", "earlier");
+		for (String key : keys) {
+			put("shop-b/" + key, "3,20");
+			String quoted = key.equals("earlier") ? "null" : quoted("shop-b", key, "3,20");
+			refuse("shop-b", key, "bean 'a' fails: '3,20' is no " + key, quoted);
+		}
+		Map<String[], List<String>> expected = new IdentityHashMap<>();
+		String price = "bean 'a' fails: '3,20' is no price";
+		String pin = "bean 'a' fails: '******' is no pin.secret";
+		expected.put(this.viewer, List.of("bean 'a' fails: '******' is no price", pin, "bean '******'…"));
+		expected.put(with(this.neighbour, "mask"), List.of(price, pin, "bean '******'…"));
+		expected.put(this.maskedOperator, List.of(price, pin, "bean 'a' fails: '3,20' is no earlier"));
+		for (Map.Entry<String[], List<String>> caller : expected.entrySet()) {
+			JsonNode properties = json(CONFIG + "shop-b", caller.getKey()).get("properties");
+			assertThat(keys).map((key) -> properties.get(key).at("/refused/reasons/0").asString())
+				.isEqualTo(caller.getValue());
+		}
 	}
 
 	@Test
@@ -360,12 +410,16 @@ class SecretsTests {
 		return text.toString();
 	}
 
-	private void refuse(String application, String key, String reason) throws Exception {
+	private static String quoted(String application, String key, String text) {
+		return "[" + body("context", "/config/" + application, "property", key, "text", text) + "]";
+	}
+
+	private void refuse(String application, String key, String reason, String quoted) throws Exception {
 		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/a"));
 		this.nodes.write("/roster/reports/a/" + application + key, """
 				{"application":"%1$s","instance":"%2$s","revision":"999999999999","contexts":["/config/%1$s"],\
-				"publicReasons":true,"refused":[{"context":"/config/%1$s","property":"%2$s","reason":"%3$s"}]}"""
-			.formatted(application, key, reason));
+				"publicReasons":true,"refused":[{"context":"/config/%1$s","property":"%2$s","reason":"%3$s",\
+				"quoted":%4$s}]}""".formatted(application, key, reason, quoted));
 		await().atMost(BOUND).until(() -> json(CONFIG + application, this.operator).toString().contains(reason));
 	}
 

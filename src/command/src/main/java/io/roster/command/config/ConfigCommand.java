@@ -69,8 +69,19 @@ public final class ConfigCommand extends Subcommand {
 		else {
 			ConfigTables.printProperties(found, terminal());
 			ValueUsage.warnIfNoInstances(found, terminal());
+			explainHiddenValues(found);
 		}
 		return exitCodeAfter(found, terminal().isJson);
+	}
+
+	private void explainHiddenValues(JsonObject found) {
+		if (found.getBoolean("restricted") && found.getObject("properties")
+			.values()
+			.stream()
+			.anyMatch((each) -> ((JsonObject) each).getBoolean("masked"))) {
+			terminal().printError(ConfigEdit.MASK + " hides each value that could be a secret. "
+					+ "To read it, you need an operator's credentials, or credentials for that application");
+		}
 	}
 
 	/** Reads the application again with its secrets, if the property is one. */
@@ -81,8 +92,9 @@ public final class ConfigCommand extends Subcommand {
 		}
 		Api.Response unmasked = api.withSecrets().read(Api.path("/config/%s", application));
 		if (unmasked.status() == HttpURLConnection.HTTP_FORBIDDEN) {
-			throw new Failure(Failure.REFUSED,
-					"%s of %s has a secret, which these credentials may not read".formatted(key, application));
+			throw new Failure(Failure.REFUSED, ("%s of %s could be a secret, which these credentials may not read. "
+					+ "It needs an operator, or credentials for that application")
+				.formatted(key, application));
 		}
 		return unmasked;
 	}

@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.subcommand.Subcommand;
+import io.roster.command.terminal.Failure;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -19,7 +20,7 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "export",
 		description = "Print the properties of an application as a file, with a document for each of its profiles. "
-				+ "It has the secrets if you may configure the application, and otherwise masks.")
+				+ "It has the secrets, so it needs an operator or credentials for that application.")
 final class ConfigExportCommand extends Subcommand implements Runnable {
 
 	private static final String ACTIVATE = "spring.config.activate.";
@@ -58,12 +59,12 @@ final class ConfigExportCommand extends Subcommand implements Runnable {
 			return found;
 		}
 		Api.Response unmasked = api.withSecrets().read(path);
-		if (unmasked.status() != HttpURLConnection.HTTP_FORBIDDEN) {
-			return unmasked.requireCurrent();
+		if (unmasked.status() == HttpURLConnection.HTTP_FORBIDDEN) {
+			throw new Failure(Failure.REFUSED, ("%s has values that these credentials may not read. "
+					+ "An export needs an operator, or credentials for that application")
+				.formatted(name));
 		}
-		terminal().printError("the export has %s in place of the secrets of %s, which these credentials may not read"
-			.formatted(ConfigEdit.MASK, name));
-		return found;
+		return unmasked.requireCurrent();
 	}
 
 	private static JsonObject extractValues(JsonObject application) {

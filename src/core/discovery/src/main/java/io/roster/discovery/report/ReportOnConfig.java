@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The report of an instance on how it applies the stored configuration. Every viewer can
- * read the reasons, so they must not contain secrets.
+ * read the reasons, so a stored value in a reason must be listed as a
+ * {@link QuotedValue}, and no other secret may appear.
  *
  * @param application the name of the application
  * @param instance the human-readable name of the instance
@@ -89,10 +90,11 @@ public record ReportOnConfig(String application, @Nullable String instance, long
 
 	private void writeRefused(ArrayNode json) {
 		for (Refused each : this.refused) {
-			json.addObject()
+			ObjectNode entry = json.addObject()
 				.put("context", each.context())
 				.put("property", each.property())
 				.put("reason", each.reason());
+			writeQuoted(entry, each.quoted());
 		}
 	}
 
@@ -103,7 +105,7 @@ public record ReportOnConfig(String application, @Nullable String instance, long
 			String property = readText(each.path("property"));
 			String reason = readText(each.path("reason"));
 			if (context != null && property != null) {
-				refused.add(new Refused(context, property, reason));
+				refused.add(new Refused(context, property, reason, readQuoted(each)));
 			}
 		}
 		return List.copyOf(refused);
@@ -111,11 +113,12 @@ public record ReportOnConfig(String application, @Nullable String instance, long
 
 	private void writeNotes(ArrayNode json) {
 		for (Note each : this.notes) {
-			json.addObject()
+			ObjectNode entry = json.addObject()
 				.put("context", each.context())
 				.put("kind", each.kind().storedName())
 				.put("property", each.property())
 				.put("reason", each.reason());
+			writeQuoted(entry, each.quoted());
 		}
 	}
 
@@ -130,10 +133,42 @@ public record ReportOnConfig(String application, @Nullable String instance, long
 				reason = OverridingSource.withoutCredentials(reason);
 			}
 			if (context != null && property != null) {
-				notes.add(new Note(context, property, kind, reason));
+				notes.add(new Note(context, property, kind, reason, readQuoted(each)));
 			}
 		}
 		return List.copyOf(notes);
+	}
+
+	private static void writeQuoted(ObjectNode entry, @Nullable List<QuotedValue> quoted) {
+		if (quoted != null) {
+			ArrayNode json = entry.putArray("quoted");
+			for (QuotedValue each : quoted) {
+				json.addObject()
+					.put("context", each.context())
+					.put("property", each.property())
+					.put("text", each.text());
+			}
+		}
+	}
+
+	/** Returns {@code null} unless the whole reason and all its values can be read. */
+	private static @Nullable List<QuotedValue> readQuoted(JsonNode entry) {
+		JsonNode json = entry.path("quoted");
+		if (!json.isArray() || json.size() > QuotedValue.MAX_PER_REASON
+				|| entry.path("reason").asText().length() > MAX_TEXT_LENGTH) {
+			return null;
+		}
+		List<QuotedValue> quoted = new ArrayList<>();
+		for (JsonNode each : json) {
+			String context = readText(each.path("context"));
+			String property = readText(each.path("property"));
+			String text = readText(each.path("text"));
+			if (context == null || property == null || text == null) {
+				return null;
+			}
+			quoted.add(new QuotedValue(context, property, text));
+		}
+		return List.copyOf(quoted);
 	}
 
 	private void writeHiddenLists(ArrayNode json) {
@@ -177,8 +212,17 @@ public record ReportOnConfig(String application, @Nullable String instance, long
 	 * @param context the znode below which the property is stored
 	 * @param property the name of the property
 	 * @param reason a human-readable explanation
+	 * @param quoted the stored values in the reason, or {@code null} if they are not
+	 * known
 	 */
-	public record Refused(String context, String property, @Nullable String reason) {
+	public record Refused(String context, String property, @Nullable String reason,
+			@Nullable List<QuotedValue> quoted) {
+
+		/** Creates a refusal whose quoted values are not known. */
+		public Refused(String context, String property, @Nullable String reason) {
+			this(context, property, reason, null);
+		}
+
 	}
 
 	/**
@@ -188,14 +232,22 @@ public record ReportOnConfig(String application, @Nullable String instance, long
 	 * @param property the name of the property
 	 * @param kind how the instance handles the value
 	 * @param reason a human-readable explanation
+	 * @param quoted the stored values in the reason, or {@code null} if they are not
+	 * known
 	 */
-	public record Note(String context, String property, Kind kind, @Nullable String reason) {
+	public record Note(String context, String property, Kind kind, @Nullable String reason,
+			@Nullable List<QuotedValue> quoted) {
 
 		/**
 		 * The reason of a value that the instance lacked at its start, because ZooKeeper
 		 * did not answer. The text is stored, and must not change.
 		 */
 		public static final String MISSED_AT_START = "the instance has started without it, and may still use another value";
+
+		/** Creates a note whose quoted values are not known. */
+		public Note(String context, String property, Kind kind, @Nullable String reason) {
+			this(context, property, kind, reason, null);
+		}
 
 		/**
 		 * Returns whether the instance has started without the stored value, and may

@@ -229,7 +229,8 @@ class ConfigRefusalTests {
 			ConfigOperator.createBuckets(operator);
 			String refused = """
 					[{"context":"/config/published","property":"ride.price",\
-					"reason":"'3,20' is not a number such as 2.5"}]""";
+					"reason":"'3,20' is not a number such as 2.5",\
+					"quoted":[{"context":"/config/published","property":"ride.price","text":"3,20"}]}]""";
 			await().untilAsserted(() -> assertThat(refusals()).containsExactly(refused));
 			Set<String> ofFirstSession = ConfigOperator.reports(operator).keySet();
 			ensemble.closeSession(context.getBean(Coordination.class).sessionId().orElseThrow());

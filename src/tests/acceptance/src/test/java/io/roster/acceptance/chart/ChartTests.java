@@ -135,6 +135,16 @@ class ChartTests {
 	}
 
 	@Test
+	void viewersSeeAllValuesOnlyOnRequest() {
+		for (boolean shows : List.of(true, false)) {
+			Manifests manifests = Manifests.rendered("roster", "1.33",
+					shows ? Map.of("access.showValuesToViewers", true) : Map.of());
+			assertThat(environment(map(manifests.object("Deployment", "registry-server"), "spec", "template"))
+				.get("ROSTER_CONFIG_SHOWVALUESTOVIEWERS")).isEqualTo(shows ? "true" : null);
+		}
+	}
+
+	@Test
 	void aTestThatPassedLeavesNoPodBehind() {
 		assertThat(map(Manifests.rendered("roster", "1.33", Map.of()).object("Pod", "test-locks"), "metadata",
 				"annotations"))

@@ -162,13 +162,17 @@ abstract class ConfigCommands extends AbstractCommands {
 
 	@Test
 	void aViewerGetsNoSecret() {
-		this.roster.answering("password: s3cret\npool: 5").output("config", "import", "vault", "-");
+		this.roster.answering("password: s3cret\npool: 5\nstripe.key: s3cret-too")
+			.output("config", "import", "vault", "-");
 		InProcessCommand viewer = this.server.commandOf("ben");
 		viewer.run("config", "get", "vault", "password").assertFailed(1, "these credentials may not read");
 		assertThat(viewer.rows("config", "get", "vault", "pool")).containsExactly("5");
-		assertThat(viewer.output("config", "export", "vault")).contains("******", "in place of the secrets of vault")
+		assertThat(viewer.output("config", "get", "vault")).contains("stripe.key", "could be a secret")
 			.doesNotContain("s3cret");
-		assertThat(this.roster.output("config", "get", "vault", "--json")).doesNotContain("s3cret");
+		Run export = viewer.run("config", "export", "vault");
+		export.assertFailed(1, "An export needs an operator");
+		assertThat(export.out()).isEmpty();
+		assertThat(this.roster.output("config", "get", "vault", "--json")).containsOnlyOnce("s3cret");
 		assertThat(this.roster.output("config", "get", "vault", "--json", "--show-secrets")).contains("s3cret");
 		assertThat(this.roster.output("config", "set", "vault", "password", "s3cret"))
 			.startsWith("password of vault has this value already.");

@@ -49,7 +49,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
 /**
  * A command exits with 0 only if what was asked is true afterwards. One of the two
- * servers loses ZooKeeper, and keeps the value {@code old} of a property that changes.
+ * servers loses ZooKeeper, and keeps the earlier value of a property that changes.
  */
 @Tag("installed-command")
 @TestInstance(Lifecycle.PER_CLASS)
@@ -58,7 +58,7 @@ class ExitCodesIT {
 
 	private static final Duration BOUND = Duration.ofMinutes(2);
 
-	private static final String MODE = "/config/shop/mode";
+	private static final String SIZE = "/config/shop/size";
 
 	private static final String PASSWORD = UUID.randomUUID().toString();
 
@@ -96,9 +96,9 @@ class ExitCodesIT {
 		this.cutOff.awaitReady();
 		this.instance = "/services/maps/instances/" + register("10.0.0.1");
 		register("10.0.0.2");
-		set(MODE, "old");
+		set(SIZE, "10MB");
 		await().atMost(BOUND)
-			.until(() -> call(this.cutOff, "GET", "/config/shop", "").body().contains("\"old\"")
+			.until(() -> call(this.cutOff, "GET", "/config/shop", "").body().contains("\"10MB\"")
 					&& call(this.cutOff, "GET", "/services/maps", "").body().contains("10.0.0.2")
 					&& call(this.cutOff, "GET", "/service-findings", "").is(200)
 					&& call(this.healthy, "GET", "/service-findings", "").is(200)
@@ -128,8 +128,8 @@ class ExitCodesIT {
 	@Order(1)
 	void aValueIsStaleAsSoonAsZooKeeperIsSilent() {
 		this.link.keepAnswers();
-		set(MODE, "new");
-		assertThat(call(this.cutOff, "GET", "/config/shop", "").body()).contains("\"old\"", "\"stale\":true");
+		set(SIZE, "20MB");
+		assertThat(call(this.cutOff, "GET", "/config/shop", "").body()).contains("\"10MB\"", "\"stale\":true");
 	}
 
 	/** The table finds that {@code status} has no alarm after this. */
@@ -170,13 +170,13 @@ class ExitCodesIT {
 			row("services",                                " 0 69  0  1  -  0").shows("maps"),
 			row("services <maps>",                         " 0 69  0  1  1  0").shows("10.0.0.1:80"),
 			row("config get",                              " 0 69  0  1  -  0").shows("shop"),
-			row("config get <shop>",                       " 0 69  0  1  1  0").shows("new"),
-			row("config get shop <mode>",                  " 0 69  0  1  1  0").shows("new"),
-			row("config history shop <mode>",              " 0 69  0  1  1  0").shows("new"),
-			row("config set shop mode old",                " 0 69  0  1  -  1")
-				.after(() -> set(MODE, "new")).makes("/config/shop", "\"old\""),
-			row("config revert shop <mode>",               " 0 69  0  1  1  1")
-				.after(() -> List.of("old", "new").forEach((value) -> set(MODE, value))).makes("/config/shop", "\"old\""),
+			row("config get <shop>",                       " 0 69  0  1  1  0").shows("20MB"),
+			row("config get shop <size>",                  " 0 69  0  1  1  0").shows("20MB"),
+			row("config history shop <size>",              " 0 69  0  1  1  0").shows("20MB"),
+			row("config set shop size 10MB",               " 0 69  0  1  -  1")
+				.after(() -> set(SIZE, "20MB")).makes("/config/shop", "\"10MB\""),
+			row("config revert shop <size>",               " 0 69  0  1  1  1")
+				.after(() -> List.of("10MB", "20MB").forEach((value) -> set(SIZE, value))).makes("/config/shop", "\"10MB\""),
 			row("config unset shop extra",                 " 0 69  0  1  -  1")
 				.after(() -> set("/config/shop/extra", "1")).ends("/config/shop", "\"extra\":{\"value\""),
 			row("drain <maps> 10.0.0.1",                   " 0 69  0  1  1  1")
@@ -190,7 +190,7 @@ class ExitCodesIT {
 			row("revoke <held> LEASE --why hangs --force", " 0 69  0  1  1  1")
 				.after(hold).ends("/locks/held", "billing"),
 			row("events <held>",                           " 0 69  0  1  1  1").shows("billing revoked, by ann (hangs)"),
-			row("events --since 1h30m",                    " 0 69  0  1  -  0").shows("mode: old → new"),
+			row("events --since 1h30m",                    " 0 69  0  1  -  0").shows("size: 10MB → 20MB"),
 			row("teams add blue",                          " 0 69  0  1  -  1").after(noTeam).makes("/teams", "blue"),
 			row("teams",                                   " 0 69  0  1  -  1").after(this::addTeam).shows("blue"),
 			row("teams passwords <blue>",                  " 0 69  0  1  1  1")

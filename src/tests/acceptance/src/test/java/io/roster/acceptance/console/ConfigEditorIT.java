@@ -485,7 +485,7 @@ class ConfigEditorIT extends AbstractConfigConsole {
 	}
 
 	private JsonNode properties(String application) {
-		return Http.send(request(application, VIEWER)).json().path("properties");
+		return Http.send(request(application, OPERATOR)).json().path("properties");
 	}
 
 	private Map<String, String> values(String application) {

@@ -63,6 +63,7 @@ class ConfigSecretsIT extends AbstractConfigConsole {
 		}
 		try (ConsolePage console = open("config/shown", VIEWER)) {
 			assertThat(console.row("db.password")).containsText("******");
+			assertThat(console.text("hides each value that could be a secret")).isVisible();
 			assertThat(console.button("Show secrets")).hasCount(0);
 		}
 	}

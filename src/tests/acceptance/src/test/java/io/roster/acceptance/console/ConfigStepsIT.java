@@ -24,7 +24,7 @@ class ConfigStepsIT extends AbstractConfigConsole {
 		write("cart", "start", set("cache.host", "Redis2.example"), set("colour", "red"));
 		write("stock,prod", "start", set("redis2.enabled", "<b>yes</b> (a+b)"));
 		write("redis2-proxy", "start", set("port", "6379"));
-		try (ConsolePage console = open("config/cart", VIEWER)) {
+		try (ConsolePage console = open("config/cart", OPERATOR)) {
 			search(console).pressSequentially("redis2");
 			assertThat(console.text("2 matching properties in 2 applications")).isVisible();
 			assertThat(search(console)).isFocused();
@@ -105,7 +105,7 @@ class ConfigStepsIT extends AbstractConfigConsole {
 	@Test
 	void aMatchAtTheEndOfALongValueIsShown() {
 		write("ledger", "start", set("url", "option=1&".repeat(60) + "host=db-77"));
-		try (ConsolePage console = open("config/ledger", VIEWER)) {
+		try (ConsolePage console = open("config/ledger", OPERATOR)) {
 			search(console).fill("db-77");
 			assertThat(console.row("ledger").locator("mark")).hasText("db-77");
 			link(console, "ledger").click();

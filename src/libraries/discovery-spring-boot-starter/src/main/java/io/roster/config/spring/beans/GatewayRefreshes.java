@@ -179,11 +179,11 @@ public final class GatewayRefreshes {
 		Map<ValueAddress, Verdict> verdicts = new HashMap<>(this.weights.verdicts());
 		verdicts.putAll(this.limits.verdicts());
 		if (failure != null) {
-			String reason = Reasons.of("the gateway keeps its old routes, and may not start again: ", changes, failure)
-				.reported();
+			Reasons.Reason reason = Reasons.of("the gateway keeps its old routes, and may not start again: ", changes,
+					failure);
 			for (PropertyChange change : changes) {
 				if (!Objects.equals(change.before(), change.after())) {
-					verdicts.put(change.key(), new Verdict(Kind.RESTART, reason));
+					verdicts.put(change.key(), new Verdict(Kind.RESTART, reason.reported(), reason.quoted()));
 				}
 			}
 		}

@@ -143,11 +143,11 @@ record CombinedReport(String application, List<ContextReport> parts) {
 	/** Uses the wording of the reason that every viewer may read. */
 	private static Refused toRefused(Refusal refusal) {
 		ValueAddress key = refusal.change().key();
-		return new Refused(key.context(), key.property(), refusal.reason().reported());
+		return new Refused(key.context(), key.property(), refusal.reason().reported(), refusal.reason().quoted());
 	}
 
 	private static Note toNote(ValueAddress key, Verdict verdict) {
-		return new Note(key.context(), key.property(), verdict.kind(), verdict.reason());
+		return new Note(key.context(), key.property(), verdict.kind(), verdict.reason(), verdict.quoted());
 	}
 
 }

@@ -3,6 +3,7 @@ package io.roster.config.spring.trial;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 
 import io.roster.config.spring.values.PropertyChange;
 import io.roster.config.spring.values.PropertyNames;
+import io.roster.discovery.report.QuotedValue;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.beans.TypeMismatchException;
@@ -35,7 +37,8 @@ import org.springframework.validation.ObjectError;
  * <p>
  * Every viewer can read the report. Its text therefore quotes only values that are stored
  * in ZooKeeper, and no messages from the application's code. Other values and such
- * messages may contain a password.
+ * messages may contain a password. The quoted values are also listed, so that the server
+ * can hide them from a viewer.
  */
 public final class Reasons {
 
@@ -61,6 +64,11 @@ public final class Reasons {
 
 	private final boolean forLog;
 
+	private final Set<QuotedValue> quoted = new LinkedHashSet<>();
+
+	/** Whether the text has a stored value outside of quotation marks. */
+	private boolean repeatsValue;
+
 	private Reasons(List<PropertyChange> suspects, boolean forLog) {
 		this.suspects = suspects;
 		this.forLog = forLog;
@@ -73,9 +81,13 @@ public final class Reasons {
 	 * @param suspects the changes that may have caused the failure
 	 */
 	public static Reason of(String prefix, List<PropertyChange> suspects, Throwable failure) {
-		String reported = truncate(new Reasons(suspects, false).describe(failure), 2 * MAX_VALUE_LENGTH);
+		Reasons forReport = new Reasons(suspects, false);
+		String whole = forReport.describe(failure);
+		String reported = truncate(whole, 2 * MAX_VALUE_LENGTH);
+		boolean isListed = reported.equals(whole) && !forReport.repeatsValue
+				&& forReport.quoted.size() <= QuotedValue.MAX_PER_REASON;
 		String logged = new Reasons(suspects, true).describe(failure);
-		return new Reason(prefix + reported, prefix + logged);
+		return new Reason(prefix + reported, prefix + logged, isListed ? List.copyOf(forReport.quoted) : null);
 	}
 
 	/**
@@ -141,6 +153,10 @@ public final class Reasons {
 			safeToReport = isStored(field.getRejectedValue())
 					&& CONSTRAINTS.matcher(String.valueOf(error.getCode())).matches();
 			subject = fieldName(field) + ": " + quoteIfStored(field.getRejectedValue()) + " ";
+			// A custom message can have ${validatedValue}.
+			String text = Objects.toString(field.getRejectedValue(), "");
+			this.repeatsValue |= safeToReport && !text.isBlank()
+					&& String.valueOf(error.getDefaultMessage()).contains(text);
 		}
 		if (this.forLog || safeToReport) {
 			return subject + error.getDefaultMessage();
@@ -206,7 +222,14 @@ public final class Reasons {
 		if (!isStored(value)) {
 			return "its value";
 		}
-		return "'" + truncate(Objects.toString(value, ""), MAX_VALUE_LENGTH) + "'";
+		String stored = Objects.toString(value, "");
+		String text = truncate(stored, MAX_VALUE_LENGTH);
+		for (PropertyChange change : this.suspects) {
+			if (!stored.isEmpty() && stored.equals(change.after())) {
+				this.quoted.add(new QuotedValue(change.key().context(), change.key().property(), text));
+			}
+		}
+		return "'" + text + "'";
 	}
 
 	/** The stored text of a suspected change is safe to show. */
@@ -238,8 +261,19 @@ public final class Reasons {
 	/**
 	 * The description of a failure, as worded for the report and for the application's
 	 * log.
+	 *
+	 * @param reported the text for the report
+	 * @param logged the text for the log
+	 * @param quoted the stored values in the reported text, or {@code null} if they
+	 * cannot be listed
 	 */
-	public record Reason(String reported, String logged) {
+	public record Reason(String reported, String logged, @Nullable List<QuotedValue> quoted) {
+
+		/** Creates a reason that quotes no stored value. */
+		public Reason(String reported, String logged) {
+			this(reported, logged, List.of());
+		}
+
 	}
 
 }
