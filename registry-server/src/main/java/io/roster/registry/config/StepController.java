@@ -1,6 +1,7 @@
 package io.roster.registry.config;
 
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
@@ -11,6 +12,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 import io.roster.http.access.Caller;
+import io.roster.http.access.ContextName;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.config.file.ConfigFile;
@@ -103,7 +105,8 @@ class StepController {
 	 */
 	@Operation(summary = "List what the files of an application would change",
 			description = "The files have the names and priorities of Spring Cloud Config Server. "
-					+ "Shared files such as application.yml may be added, to get warnings about their priority.")
+					+ "Shared files such as application.yml may be added. A value that Config Server would choose differently "
+					+ "is rejected if the application has no stored values, and otherwise gets a warning.")
 	@PostMapping("/config/{application}/files/diff")
 	DiffView compareFiles(@PathVariable String application, @RequestBody FilesBody body, HttpServletRequest request)
 			throws KeeperException, InterruptedException {
@@ -177,7 +180,29 @@ class StepController {
 		DiffView diff = Boolean.TRUE.equals(body.prune()) ? DiffView.compareWithPruning(application, values, config)
 				: DiffView.compare(application, values, config);
 		requireNoProblems(application, values, diff);
+		requireSameValuesAsConfigServer(application, files, config);
 		return diff.withWarnings(files.warnings());
+	}
+
+	/**
+	 * An application with stored values already runs with Roster's priorities, so it only
+	 * gets warnings.
+	 */
+	private static void requireSameValuesAsConfigServer(String application, RepositoryFiles files,
+			ConfigSnapshot config) {
+		Set<FileProblem> differences = new LinkedHashSet<>();
+		files.priorityDifferences().forEach((message) -> differences.add(new FileProblem(message, null)));
+		if (!differences.isEmpty() && !hasStoredValues(application, config)) {
+			throw new InvalidRequestException("files", toLines(differences));
+		}
+	}
+
+	private static boolean hasStoredValues(String application, ConfigSnapshot config) {
+		return config.requireLoadedValues()
+			.children(config.root())
+			.stream()
+			.filter((node) -> ContextName.applicationOf(node.name()).equals(application))
+			.anyMatch((node) -> !config.getProperties(node.name()).isEmpty());
 	}
 
 	private void requireNoProblems(String application, ConfigFile values, DiffView diff) {

@@ -44,13 +44,17 @@ class ConfigRepositoryTests extends AbstractServerTests {
 
 	/** Has a key for each combination of the six sources on the page. */
 	@Test
-	void exactlyTheValuesThatDifferFromConfigServerGetAWarning(@TempDir Path folder) throws Exception {
+	void exactlyTheValuesThatDifferFromConfigServerAreRefusedAtFirstAndLaterGetAWarning(@TempDir Path folder)
+			throws Exception {
 		Map<String, String> shared = Map.of("application.yml", source(0) + ON_PROFILE + "docker\n" + source(1),
 				"application-docker.yml", source(3));
 		Map<String, String> files = new HashMap<>(shared);
 		files.put("vets-service.yml", source(2) + ON_PROFILE + "docker\n" + source(4));
 		files.put("vets-service-docker.yml", source(5));
 		apply("application", shared);
+		HttpResponse<String> refusal = diff("vets-service", files, true);
+		Problems.assertProblem(refusal, 400, "invalid-request");
+		this.nodes.write("/config/vets-service,other/earlier", "1");
 		String warnings = apply("vets-service", files).get("warnings").toString();
 		Environment expected = asConfigServer(folder, files, "vets-service", "docker");
 		try (ConfigurableApplicationContext application = start("vets-service", "docker")) {
@@ -59,6 +63,7 @@ class ConfigRepositoryTests extends AbstractServerTests {
 				boolean differs = !Objects.equals(application.getEnvironment().getProperty(key),
 						expected.getProperty(key));
 				assertThat(warnings.contains(key + " of")).as(key).isEqualTo(differs);
+				assertThat(refusal.body().contains(key + " of")).as(key).isEqualTo(differs);
 			}
 		}
 	}

@@ -97,22 +97,24 @@ public final class RepositoryFiles {
 	 * @return a message for each of these values
 	 */
 	public List<String> warnings() {
-		List<String> warnings = priorityWarnings(this.own);
+		List<String> warnings = priorityDifferences();
 		warnings.addAll(this.own.warnings(this.application));
 		return warnings;
 	}
 
 	/**
-	 * Config Server gives a profile-specific document the priority of the file that
-	 * contains it, whereas Roster gives it the priority of the profile's file.
+	 * Finds the properties for which Config Server would choose another value. It gives a
+	 * profile-specific document the priority of the file that contains it, whereas Roster
+	 * gives it the priority of the profile's file.
+	 * @return a message for each of these properties
 	 */
-	private List<String> priorityWarnings(ConfigFile values) {
+	public List<String> priorityDifferences() {
 		ConfigFile ownProfileFiles = mergeProfileFiles(this.ownFiles);
 		ConfigFile sharedProfileFiles = mergeProfileFiles(this.sharedFiles);
 		List<String> warnings = new ArrayList<>();
-		Predicate<String> isInOwnBase = setBy(values, ConfigFile.NO_PROFILE);
+		Predicate<String> isInOwnBase = setBy(this.own, ConfigFile.NO_PROFILE);
 		this.shared.profiles().forEach((profile, sharedValues) -> {
-			Predicate<String> isInOwnProfile = setBy(values, profile);
+			Predicate<String> isInOwnProfile = setBy(this.own, profile);
 			Predicate<String> isInOwnProfileFile = setBy(ownProfileFiles, profile);
 			sharedValues.forEach((key, value) -> {
 				boolean ownWinsInRoster = isInOwnProfile.test(key);
@@ -120,11 +122,11 @@ public final class RepositoryFiles {
 				boolean isOwn = ownWinsInRoster || isInOwnBase.test(key);
 				boolean ownWinsInConfigServer = isInSharedProfileFile ? isInOwnProfileFile.test(key) : isOwn;
 				String ownProfile = ownWinsInRoster ? profile : ConfigFile.NO_PROFILE;
-				String ownValue = values.valuesOf(ownProfile).get(key);
+				String ownValue = this.own.valuesOf(ownProfile).get(key);
 				boolean ownWinsOnlyInRoster = ownWinsInRoster && !ownWinsInConfigServer;
 				boolean ownWinsOnlyInConfigServer = ownWinsInConfigServer && !ownWinsInRoster;
 				if ((ownWinsOnlyInRoster || ownWinsOnlyInConfigServer) && !value.equals(ownValue)) {
-					warnings.add(priorityWarning(key, profile, ownWinsInRoster));
+					warnings.add(describeDifference(key, profile, ownWinsInRoster));
 				}
 			});
 		});
@@ -135,10 +137,10 @@ public final class RepositoryFiles {
 		return file.replacedBy(file.valuesOf(profile).keySet());
 	}
 
-	private String priorityWarning(String key, String profile, boolean ownWins) {
+	private String describeDifference(String key, String profile, boolean ownWins) {
 		String winner = ownWins ? this.application : SHARED;
 		String loser = ownWins ? SHARED : this.application;
-		return "%s of %s with the profile %s: Config Server prefers the value of '%s', and Roster the value of '%s'. Set it in %s-%s.yml."
+		return "%s of %s with the profile %s: Config Server prefers the value of '%s', and Roster the value of '%s'. Set the value that you want in %s-%s.yml, which wins in both."
 			.formatted(key, this.application, profile, loser, winner, this.application, profile);
 	}
 

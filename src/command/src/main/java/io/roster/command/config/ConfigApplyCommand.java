@@ -25,8 +25,10 @@ import picocli.CommandLine.Parameters;
  */
 @Command(name = "apply", description = "Import a folder of files, named as for Spring Cloud Config Server.", footer = {
 		"",
-		"orders-dev.yml is the profile dev of orders if orders.yml exists. Otherwise it is the application "
-				+ "orders-dev. All files are checked first, and their problems are listed. Then each application is written in one step. "
+		"orders-eu.yml is the profile eu of orders if eu is selected, or if the folder has application-eu.yml or an "
+				+ "on-profile line for eu. Usual names such as dev and prod need only another file of orders. "
+				+ "An unknown suffix of an application's name is refused. "
+				+ "All files are checked first, and their problems are listed. Then each application is written in one step. "
 				+ "It can take two steps if values move between its files and application.yml. "
 				+ "An application without a file is never changed." },
 		exitCodeListHeading = "%nExit codes:%n",
@@ -45,7 +47,8 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	private List<Path> folders = new ArrayList<>();
 
 	@Option(names = "--application-names", paramLabel = "NAME", split = ",",
-			description = "Names of applications, where the names of the files are ambiguous. The other files are read, too.")
+			description = "Names of applications, where the names of the files are ambiguous. The other files are read, too. "
+					+ "A folder can list these names in its file .application-names, one in each line.")
 	private List<String> names = new ArrayList<>();
 
 	@Option(names = "--exclude", paramLabel = "FILE", split = ",",
@@ -80,7 +83,12 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	 */
 	@Override
 	public Integer call() {
-		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names);
+		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names,
+				Objects.requireNonNullElse(this.profiles.names(), List.of()), this.reader);
+		if (!repository.ambiguities().isEmpty()) {
+			repository.ambiguities().forEach(terminal()::printError);
+			throw new Failure(Failure.REFUSED, "nothing was changed, because these file names are ambiguous");
+		}
 		printFiles(repository);
 		Api api = createApi();
 		Comparisons comparisons = new Comparisons(api, this.profiles.names());
@@ -89,10 +97,6 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		this.profiles.describeOthers(comparisons.foundProfiles()).map(Terminal::escape).ifPresent(terminal()::print);
 		diffs.forEach((diff) -> diff.print(terminal(), null));
 		repository.warnings().forEach(terminal()::printError);
-		// No option confirms such a profile, so a pipeline would get the warning forever.
-		if (this.options.dryRun) {
-			repository.doubtfulProfiles().forEach(terminal()::printError);
-		}
 		diffs.forEach((diff) -> diff.printWarnings(terminal()));
 		warnOfApplicationsWithoutFiles(api, repository);
 		if (!this.force && diffs.stream().noneMatch(ConfigDiff::hasValues)) {

@@ -35,10 +35,12 @@ public final class ConfigRepository {
 	 */
 	private static final Pattern DOCUMENT = Pattern.compile("(README|LICENSE)(\\..+)?|.+\\.md");
 
-	private static final Set<String> USUAL_PROFILES = Set.of("default", "dev", "development", "docker", "local", "prod",
-			"production", "qa", "staging", "test", "uat");
+	/** The file in which a folder declares applications, one in each line. */
+	private static final String APPLICATION_NAMES = ".application-names";
 
 	private final List<Entry> entries = new ArrayList<>();
+
+	private final List<String> ambiguities = new ArrayList<>();
 
 	private final List<String> skippedFolders = new ArrayList<>();
 
@@ -49,40 +51,78 @@ public final class ConfigRepository {
 	private final List<Path> filesInSubfolders = new ArrayList<>();
 
 	/**
-	 * Lists the files, and finds the application and the profile of each. A file belongs
-	 * to the longest known application name that equals its base name or precedes a
-	 * hyphen in it, and the rest is the profile. Any other file defines a new
-	 * application.
+	 * Lists the files, and finds the application and the profile of each by the rule of
+	 * {@link FileNames}.
 	 * @param excluded the names or paths of files and subfolders to ignore
 	 * @param names names that are known to be applications
+	 * @param selected the selected profiles
 	 * @throws Failure if a folder is unreadable, there are no files, two files have the
-	 * same name, an excluded name matches nothing, or one of the given applications has
-	 * no file
+	 * same name, an excluded name matches nothing, or a declared application has no file
 	 */
-	public ConfigRepository(List<Path> folders, Collection<String> excluded, Collection<String> names) {
+	public ConfigRepository(List<Path> folders, Collection<String> excluded, Collection<String> names,
+			Collection<String> selected, TextReader reader) {
 		List<Path> files = listFiles(folders, excluded);
 		files.sort(Comparator.comparing(ConfigRepository::stem));
-		Set<String> applications = new HashSet<>(names);
-		applications.add(SHARED);
-		for (Path file : files) {
-			Entry entry = toEntry(file, applications);
-			applications.add(entry.application());
-			this.entries.add(entry);
-		}
-		for (String name : names) {
-			if (!applications().contains(name)) {
-				throw missingFile("--application-names has '%s', but no file has this name".formatted(name));
+		// Excluding a file must not change what the names of the others mean.
+		List<String> stems = Stream.concat(files.stream(), this.excludedFiles.stream())
+			.map(ConfigRepository::stem)
+			.toList();
+		Map<String, String> origins = readDeclarations(folders, reader);
+		names.forEach((name) -> origins.put(name, "--application-names"));
+		Set<String> profiles = new HashSet<>(selected);
+		files.forEach((file) -> profiles.addAll(profilesOfDocuments(file, reader)));
+		FileNames rule = new FileNames(stems, origins.keySet(), profiles);
+		origins.forEach((name, origin) -> {
+			if (stems.stream().noneMatch((stem) -> stem.equals(name) || stem.startsWith(name + "-"))) {
+				throw missingFile("%s has '%s', but no file has this name".formatted(origin, name));
 			}
+		});
+		for (Path file : files) {
+			rule.ambiguityOf(stem(file))
+				.ifPresentOrElse((ambiguity) -> this.ambiguities.addAll(explain(file, ambiguity)),
+						() -> this.entries.add(toEntry(file, rule.applicationOf(stem(file)))));
 		}
 	}
 
-	private static Entry toEntry(Path file, Collection<String> applications) {
-		String stem = stem(file);
-		String application = applications.stream()
-			.filter((name) -> stem.equals(name) || stem.startsWith(name + "-"))
-			.max(Comparator.comparingInt(String::length))
-			.orElse(stem);
-		return new Entry(file, application, stem.equals(application) ? "" : stem.substring(application.length() + 1));
+	/** Returns the path of the declaring file, by application. */
+	private static Map<String, String> readDeclarations(List<Path> folders, TextReader reader) {
+		Map<String, String> origins = new TreeMap<>();
+		for (Path folder : folders) {
+			Path file = folder.resolve(APPLICATION_NAMES);
+			if (Files.exists(file)) {
+				reader.read(file.toString())
+					.lines()
+					.map(String::strip)
+					.filter((line) -> !line.isEmpty() && !line.startsWith("#"))
+					.forEach((name) -> origins.put(name, file.toString()));
+			}
+		}
+		return origins;
+	}
+
+	private static List<String> profilesOfDocuments(Path file, TextReader reader) {
+		try {
+			return DocumentProfiles.of(reader.read(file.toString()));
+		}
+		catch (Failure _) {
+			// Another environment's file may be unreadable. A selected file is read
+			// again,
+			// and then fails.
+			return List.of();
+		}
+	}
+
+	private static List<String> explain(Path file, FileNames.Ambiguity ambiguity) {
+		String separator = nameOf(file).endsWith(".properties") ? "=" : ": ";
+		return List.of(
+				"%1$s: if %2$s is an application, add the line '%2$s' to %3$s, or always pass --application-names %2$s"
+					.formatted(nameOf(file), ambiguity.application(), file.resolveSibling(APPLICATION_NAMES)),
+				"%1$s: if %2$s is a profile of %3$s, add the line 'spring.config.activate.on-profile%4$s%2$s' to this file"
+					.formatted(nameOf(file), ambiguity.profile(), ambiguity.owner(), separator));
+	}
+
+	private static Entry toEntry(Path file, String application) {
+		return new Entry(file, application, FileNames.suffix(stem(file), application));
 	}
 
 	private List<Path> listFiles(List<Path> folders, Collection<String> excluded) {
@@ -212,6 +252,14 @@ public final class ConfigRepository {
 		return List.copyOf(this.entries);
 	}
 
+	/**
+	 * Returns how to declare each ambiguous file name. These files are not among the
+	 * entries.
+	 */
+	List<String> ambiguities() {
+		return List.copyOf(this.ambiguities);
+	}
+
 	/** Returns the excluded files whose names belong to the application. */
 	List<Entry> excludedFilesOf(String application) {
 		return filesOf(application, this.excludedFiles);
@@ -232,8 +280,8 @@ public final class ConfigRepository {
 		List<String> applications = applications();
 		return files.stream()
 			.filter((file) -> nameOf(file).startsWith(application))
-			.map((file) -> toEntry(file, applications))
-			.filter((entry) -> entry.application().equals(application))
+			.filter((file) -> FileNames.longestOwner(stem(file), applications).orElse("").equals(application))
+			.map((file) -> toEntry(file, application))
 			.toList();
 	}
 
@@ -250,9 +298,7 @@ public final class ConfigRepository {
 	}
 
 	/**
-	 * Returns a warning about skipped subfolders and one about skipped files, if any, and
-	 * one for each application whose name ends like a profile, such as
-	 * {@code orders-dev}. Both common profile names and those of the other files count.
+	 * Returns a warning about skipped subfolders and one about skipped files, if any.
 	 */
 	public List<String> warnings() {
 		List<String> warnings = new ArrayList<>();
@@ -262,42 +308,7 @@ public final class ConfigRepository {
 		if (!this.skippedFiles.isEmpty()) {
 			warnings.add(skippedFilesWarning());
 		}
-		Set<String> profiles = knownProfiles();
-		for (String application : applications()) {
-			int hyphen = application.lastIndexOf('-');
-			String end = application.substring(hyphen + 1);
-			if (hyphen > 0 && profiles.contains(end)) {
-				warnings.add("%s is taken as an application. If %s is a profile, add: --application-names %s"
-					.formatted(application, end, application.substring(0, hyphen)));
-			}
-		}
 		return warnings;
-	}
-
-	/**
-	 * Returns a warning for each file whose profile ends like another profile, such as
-	 * {@code api-dev} of {@code orders-api-dev.yml}. The file may belong to an
-	 * application with a longer name.
-	 */
-	public List<String> doubtfulProfiles() {
-		List<String> warnings = new ArrayList<>();
-		Set<String> profiles = knownProfiles();
-		for (Entry entry : this.entries) {
-			String profile = entry.profile();
-			int hyphen = profile.lastIndexOf('-');
-			if (hyphen > 0 && profiles.contains(profile.substring(hyphen + 1))) {
-				String longerName = entry.application() + "-" + profile.substring(0, hyphen);
-				warnings.add("%s is taken as the profile %s of %s. If %s is an application, add: --application-names %s"
-					.formatted(entry.name(), profile, entry.application(), longerName, longerName));
-			}
-		}
-		return warnings;
-	}
-
-	private Set<String> knownProfiles() {
-		Set<String> profiles = new HashSet<>(USUAL_PROFILES);
-		this.entries.forEach((entry) -> profiles.add(entry.profile()));
-		return profiles;
 	}
 
 	/**

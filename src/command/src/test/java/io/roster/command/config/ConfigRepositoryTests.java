@@ -17,11 +17,11 @@ class ConfigRepositoryTests {
 	Path folder;
 
 	@Test
-	void aHyphenBeginsAProfileOnlyAfterTheNameOfAnotherFile() throws IOException {
-		create("api-gateway.yml", "api-gateway-eu-west.properties", "application-dev.yaml", "README.md", ".git/config",
+	void hiddenAndExcludedFilesAndDocumentsAreNotRead() throws IOException {
+		create("api-gateway.yml", "api-gateway-qa.properties", "application-dev.yaml", "README.md", ".git/config",
 				".gitlab-ci.yml", "compose.yml");
 		ConfigRepository repository = excluding("compose.yml");
-		assertThat(contexts(repository)).containsExactly("api-gateway,", "api-gateway,eu-west", "application,dev");
+		assertThat(contexts(repository)).containsExactly("api-gateway,", "api-gateway,qa", "application,dev");
 		assertThat(repository.applications()).containsExactly("application", "api-gateway");
 		assertThat(repository.warnings()).isEmpty();
 	}
@@ -48,12 +48,41 @@ class ConfigRepositoryTests {
 	}
 
 	@Test
-	void ambiguousNamesCanBeCorrected() throws IOException {
-		create("bikes-dev.yml", "orders.yml", "orders-api.yml", "orders-api-dev.yml");
-		assertThat(read().warnings()).singleElement().asString().endsWith("--application-names bikes");
-		assertThat(contexts(read("bikes", "orders-api"))).containsExactly("bikes,dev", "orders,", "orders-api,",
-				"orders-api,dev");
-		assertThatThrownBy(() -> read("typo")).hasMessageContaining("'typo'");
+	void theRefusalShowsHowToDeclareEachName() throws IOException {
+		create("orders.yml", "orders-api-dev.yml", "orders-eu.properties");
+		Path names = this.folder.resolve(".application-names");
+		assertThat(read().ambiguities()).containsExactly(
+				"orders-api-dev.yml: if orders-api is an application, add the line 'orders-api' to " + names
+						+ ", or always pass --application-names orders-api",
+				"orders-api-dev.yml: if api-dev is a profile of orders, add the line 'spring.config.activate.on-profile: api-dev' to this file",
+				"orders-eu.properties: if orders-eu is an application, add the line 'orders-eu' to " + names
+						+ ", or always pass --application-names orders-eu",
+				"orders-eu.properties: if eu is a profile of orders, add the line 'spring.config.activate.on-profile=eu' to this file");
+		Files.writeString(names, "# Not profiles\r\n\r\norders-api\r\n");
+		Files.writeString(this.folder.resolve("orders-eu.properties"), "spring.config.activate.on-profile=eu");
+		assertThat(contexts(read())).containsExactly("orders,", "orders-api,dev", "orders,eu");
+	}
+
+	@Test
+	void aDeclaredApplicationNeedsAFile() throws IOException {
+		create("orders.yml");
+		assertThatThrownBy(() -> read("typo")).hasMessageStartingWith("--application-names has 'typo'");
+		Files.writeString(this.folder.resolve(".application-names"), "typo");
+		assertThatThrownBy(this::read).hasMessageContaining(".application-names has 'typo'");
+	}
+
+	@Test
+	void excludingAFileChangesNoOtherName() throws IOException {
+		create("billing-staging.yml", "billing-prod.yml", "billing-us.yml");
+		assertThat(contexts(excluding("billing-prod.yml", "billing-us.yml"))).containsExactly("billing,staging");
+	}
+
+	@Test
+	void onlyNamedSubfoldersAreEvidence() throws IOException {
+		create("orders.yml", "orders-eu.yml", "shared/application-eu.yml");
+		assertThat(read().ambiguities()).last().asString().contains("if eu is a profile of orders");
+		assertThat(contexts(read(List.of(this.folder, this.folder.resolve("shared")), List.of(), List.of())))
+			.containsExactly("application,eu", "orders,", "orders,eu");
 	}
 
 	@Test
@@ -63,8 +92,7 @@ class ConfigRepositoryTests {
 		create("orders.yml");
 		assertThat(read().warnings()).singleElement().asString().endsWith("billing");
 		List<Path> both = List.of(this.folder, this.folder.resolve("billing"));
-		assertThatThrownBy(() -> new ConfigRepository(both, List.of(), List.of()))
-			.hasMessageContaining("the same name");
+		assertThatThrownBy(() -> read(both, List.of(), List.of())).hasMessageContaining("the same name");
 	}
 
 	@Test
@@ -75,7 +103,7 @@ class ConfigRepositoryTests {
 			.endsWith("were not read: %s, %s, %s".formatted(this.folder.resolve("billing"),
 					this.folder.resolve("license"), this.folder.resolve("user.json")));
 		List<String> excluded = List.of("billing", "license", "user.json");
-		assertThat(new ConfigRepository(List.of(this.folder), excluded, List.of()).warnings()).isEmpty();
+		assertThat(read(List.of(this.folder), excluded, List.of()).warnings()).isEmpty();
 	}
 
 	@Test
@@ -87,14 +115,6 @@ class ConfigRepositoryTests {
 		assertThatThrownBy(() -> read("billing")).hasMessageContaining("'billing'").hasMessageEndingWith(skipped);
 	}
 
-	@Test
-	void aProfileThatEndsLikeAnotherProfileIsDoubtful() throws IOException {
-		create("orders.yaml", "orders-dev.yaml", "orders-eu-west.yaml", "orders-api-dev.yaml");
-		assertThat(read("orders").doubtfulProfiles()).containsExactly("orders-api-dev.yaml is taken as the profile "
-				+ "api-dev of orders. If orders-api is an application, add: --application-names orders-api");
-		assertThat(read("orders", "orders-api").doubtfulProfiles()).isEmpty();
-	}
-
 	private void create(String... names) throws IOException {
 		for (String name : names) {
 			Path file = this.folder.resolve(name);
@@ -104,11 +124,15 @@ class ConfigRepositoryTests {
 	}
 
 	private ConfigRepository read(String... names) {
-		return new ConfigRepository(List.of(this.folder), List.of(), List.of(names));
+		return read(List.of(this.folder), List.of(), List.of(names));
 	}
 
 	private ConfigRepository excluding(String... files) {
-		return new ConfigRepository(List.of(this.folder), List.of(files), List.of());
+		return read(List.of(this.folder), List.of(files), List.of());
+	}
+
+	private static ConfigRepository read(List<Path> folders, List<String> excluded, List<String> names) {
+		return new ConfigRepository(folders, excluded, names, List.of(), new TextReader());
 	}
 
 	private static List<String> contexts(ConfigRepository repository) {

@@ -102,6 +102,34 @@ abstract class ConfigFileCommands extends AbstractCommands {
 	}
 
 	@Test
+	void anAmbiguousNameIsRefusedUntilTheFolderDeclaresIt(@TempDir Path files) throws Exception {
+		for (String name : List.of("fleet", "fleet-api", "fleet-us", "tolls-staging", "tolls-prod")) {
+			Files.writeString(files.resolve(name + ".yml"), "file: " + name);
+		}
+		for (String mode : List.of("--check", "--dry-run", "--force")) {
+			assertThat(apply(1, files, "--profiles", "staging", mode)).contains("are ambiguous",
+					"if fleet-api is an application", "if us is a profile of fleet");
+		}
+		assertThat(this.client.checkExists().forPath("/config/fleet")).isNull();
+
+		Files.writeString(files.resolve(".application-names"), "fleet-api\n");
+		Files.writeString(files.resolve("fleet-us.yml"), "spring.config.activate.on-profile: us\nfile: fleet-us");
+		apply(0, files, "--profiles", "staging");
+		assertThat(this.client.getChildren().forPath("/config")).filteredOn((name) -> name.matches("(fleet|tolls).*"))
+			.containsExactlyInAnyOrder("fleet", "fleet-api", "tolls,staging");
+	}
+
+	@Test
+	void aFirstImportIsRefusedIfConfigServerWouldChooseAnotherValue(@TempDir Path files) throws Exception {
+		Files.writeString(files.resolve("application.yml"), "spring.config.activate.on-profile: docker\nport: 1");
+		Files.writeString(files.resolve("ferry.yml"), "port: 2");
+		assertThat(apply(1, files)).contains("port of ferry with the profile docker", "in ferry-docker.yml");
+		assertThat(this.client.checkExists().forPath("/config/ferry")).isNull();
+		Files.writeString(files.resolve("ferry-docker.yml"), "port: 2");
+		assertThat(apply(0, files, "--dry-run", "--force")).doesNotContain("Config Server prefers");
+	}
+
+	@Test
 	void aListThatHidesTheApplicationsOwnListGetsAWarning() throws Exception {
 		this.server
 			.report("tram", "{'application':'trams','instance':'tram','revision':'0','contexts':['/config/trams'],"
@@ -135,7 +163,7 @@ abstract class ConfigFileCommands extends AbstractCommands {
 		Path base = Files.writeString(files.resolve("shop.yml"), "a: 1\nb: 2\nc: 3\nold: 4");
 		Files.writeString(files.resolve("shop.properties"), "extra=1");
 		Files.writeString(files.resolve("shop-prod.properties"), "pool=50\nlive=true");
-		Path eu = Files.writeString(files.resolve("shop-eu.yml"), "vat: 19");
+		Path eu = Files.writeString(files.resolve("shop-eu.yml"), "spring.config.activate.on-profile: eu\nvat: 19");
 		apply(0, files);
 		Files.move(eu, Files.createDirectory(files.resolve("eu")).resolve("shop-eu.yml"));
 		Files.writeString(base, "a: 1\nb: 2\nc: 3\n---\nspring.config.activate.on-profile: prod\npool: 10");
@@ -172,7 +200,7 @@ abstract class ConfigFileCommands extends AbstractCommands {
 				""");
 		Files.writeString(files.resolve("cart-eu.properties"),
 				"vat=19\n#---\nspring.config.activate.on-profile=eu\nzone=1");
-		Files.writeString(files.resolve("cart-us.yml"), "broken: [");
+		Files.writeString(files.resolve("cart-us.yml"), "spring.config.activate.on-profile: us\nbroken: [");
 		assertThat(apply(1, files, "--profiles", "prod")).contains("cart.yml:5: ", "cannot decrypt");
 		assertThat(apply(1, files, "--profiles", "eu,tset")).contains("'tset'",
 				"The files have eu, prod, qa, test, us");
@@ -273,10 +301,11 @@ abstract class ConfigFileCommands extends AbstractCommands {
 		for (Map.Entry<String, String> dataId : dataIds.entrySet()) {
 			Files.writeString(group.resolve(dataId.getKey()), dataId.getValue());
 		}
-		assertThat(apply(0, group, "--application-names", "orders", "--dry-run"))
-			.containsPattern("orders-api-dev.yaml +orders +api-dev\n")
-			.contains("add: --application-names orders-api\n",
-					"were not read: %s, %s\n".formatted(group.resolve("billing"), group.resolve("user.json")));
+		assertThat(apply(1, group, "--application-names", "orders", "--dry-run"))
+			.contains("--application-names orders-api\n");
+		assertThat(apply(0, group, "--application-names", "orders-api", "--dry-run"))
+			.containsPattern("orders-api-dev.yaml +orders-api +dev\n")
+			.contains("were not read: %s, %s\n".formatted(group.resolve("billing"), group.resolve("user.json")));
 
 		List<String> commands = codeOf("move-from-nacos.md");
 		assertThat(codeOf("move-from-nacos.zh.md")).isEqualTo(commands);
@@ -290,7 +319,7 @@ abstract class ConfigFileCommands extends AbstractCommands {
 			}
 			else if (command.startsWith("roster config ")) {
 				assertThat(this.roster.output(Arrays.copyOfRange(words, 1, words.length)))
-					.doesNotContain("were not read", "is taken as");
+					.doesNotContain("were not read");
 			}
 		}
 		assertThat(List.of("common/a", "orders/b", "orders-api,dev/c", "billing/d", "user/e.f"))
