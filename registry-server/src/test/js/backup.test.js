@@ -23,7 +23,8 @@ function plan(fingerprint, count, reasons = {}) {
   const some = (paths) => ({ count: paths.length, paths });
   const created = some(Array.from({ length: count }, (_, i) => '/n' + i));
   const refused = some(Object.keys(reasons));
-  return { fingerprint, znodes: 40, lastChange: '2026-01-05T11:00:00Z', created, changed: some([]), refused, reasons };
+  const writes = { created, changed: some([]), deleted: some(['/config/a/hosts[2]']) };
+  return { fingerprint, znodes: 40, lastChange: '2026-01-05T11:00:00Z', ...writes, refused, reasons };
 }
 
 test('the error of a backup goes when ZooKeeper answers again', async () => {
@@ -44,6 +45,7 @@ test('a restore lists all its znodes, and asks again if they have changed', asyn
   assert.match(requests.at(-1).url, /all=true&dryRun=true/);
   await answer(plan('first', 31));
   assert.match(textOf(form()), /will be created: 31 (\/n\d+ ){31}/);
+  assert.match(textOf(form()), /will be deleted: 1 \/config\/a\/hosts\[2]/);
   await submit();
   assert.match(requests.at(-1).url, /fingerprint=first/);
   await answer({ detail: 'Other znodes.' }, 412);

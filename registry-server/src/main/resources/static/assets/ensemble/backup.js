@@ -20,8 +20,8 @@ addMessages({
     'backup.file': 'File',
     'backup.look': 'Compare',
     'backup.sure': 'Restore this backup?',
-    'backup.stays': 'Znodes that were created after the backup are kept, and so are instances ' +
-      'and held locks.',
+    'backup.stays': 'Znodes that were created after the backup are kept, except in a restored ' +
+      'list. Instances and held locks are kept, too.',
     'backup.newest': 'The newest of its {znodes} {znodes|znode|znodes} was written at {at}.',
     'backup.gap': 'The transaction log of this archive has a gap that no readable snapshot covers. ' +
       'The writes in the gap are missing. If you can, use the archive of another member.',
@@ -29,6 +29,7 @@ addMessages({
       'earlier tokens.',
     'backup.created': 'Missing now, will be created: {count}',
     'backup.changed': 'Changed since the backup, will be overwritten: {count}',
+    'backup.deleted': 'Added to a list since the backup, will be deleted: {count}',
     'backup.refused': 'Cannot be restored: {count}',
     'backup.leftOut': 'Trees of other programs, which stay as they are: {count}',
     'backup.split': 'Too large for one transaction, so these applications can see old and new ' +
@@ -51,12 +52,13 @@ addMessages({
     'backup.file': '文件',
     'backup.look': '比较',
     'backup.sure': '恢复此备份？',
-    'backup.stays': '备份之后新建的内容、实例和已持有的锁保持不变。',
+    'backup.stays': '备份之后新建的内容（被恢复的列表中的元素除外）、实例和已持有的锁保持不变。',
     'backup.newest': '备份中有 {znodes} 个 znode，最近一次写入是 {at}。',
     'backup.gap': '此归档的事务日志有缺口，且没有可读的快照覆盖它。缺口中的写入不会恢复。如有可能，请使用其他成员的归档。',
     'backup.tokens': '锁的 fencing token 将被调高，以保证大于此前发出的所有 token。',
     'backup.created': '当前缺失，将重新创建：{count}',
     'backup.changed': '备份后有更改，将被覆盖：{count}',
+    'backup.deleted': '备份后加入列表，将被删除：{count}',
     'backup.refused': '无法恢复：{count}',
     'backup.leftOut': '其他程序的子树，保持不变：{count}',
     'backup.split': '以下应用的值无法放入一个事务，恢复期间应用可能同时看到新值和旧值：{count}',
@@ -73,6 +75,9 @@ const PROBE_INTERVAL_MS = 2_000;
 
 /** A timeout that is long enough for a large backup. */
 const RESTORE_TIMEOUT_MS = 600_000;
+
+/** The lists of a plan that name the znodes to be written. */
+const WRITES = ['deleted', 'changed', 'created'];
 
 let saving = false;
 /** How the last backup or restore has ended: {error}, or {message, refusals}. */
@@ -168,13 +173,13 @@ function askRestore(file, firstPlan) {
 }
 
 function renderRestorePlan(plan) {
-  const isSame = plan.created.count + plan.changed.count + plan.refused.count === 0;
+  const isSame = [...WRITES, 'refused'].every((list) => plan[list].count === 0);
   return html`<p>
       ${t('backup.newest', { znodes: plan.znodes, at: formatTime(plan.lastChange) })}
       ${plan.tokensRaised ? t('backup.tokens') : nothing} ${isSame ? t('backup.same') : nothing}
     </p>
     ${plan.logGap ? html`<p class="note warn" role="alert">${t('backup.gap')}</p>` : nothing}
-    ${['changed', 'created'].map((list) => renderPaths(list, plan[list].paths))}
+    ${WRITES.map((list) => renderPaths(list, plan[list].paths))}
     ${renderPaths('refused', describeRefusals(plan))}
     ${['split', 'leftOut', 'installations'].map((list) => renderPaths(list, plan[list]))}
     ${renderReasonField()}`;

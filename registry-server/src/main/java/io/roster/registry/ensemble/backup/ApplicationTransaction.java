@@ -46,6 +46,10 @@ final class ApplicationTransaction {
 		this.refusal = reply;
 	}
 
+	boolean isRefused() {
+		return this.refusal != null;
+	}
+
 	/** Sends the operations that were added, and records their results. */
 	void commit() throws KeeperException, InterruptedException {
 		if (this.operations.isEmpty()) {
@@ -69,7 +73,11 @@ final class ApplicationTransaction {
 	private void recordResult(Op operation) {
 		String path = operation.getPath();
 		if (this.refusal == null) {
-			PathList done = (operation instanceof Op.Create) ? this.writes.created : this.writes.changed;
+			PathList done = switch (operation) {
+				case Op.Create _ -> this.writes.created;
+				case Op.Delete _ -> this.writes.deleted;
+				default -> this.writes.changed;
+			};
 			this.writes.recordResult(done, path, Reply.done(List.of()));
 			return;
 		}

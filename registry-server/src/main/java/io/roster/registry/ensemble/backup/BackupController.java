@@ -102,7 +102,8 @@ class BackupController {
 	 * 400.
 	 */
 	@Operation(summary = "Restore a backup",
-			description = "Creates the znodes that are missing, and gives the others the data of the backup. Without a "
+			description = "Creates the znodes that are missing, and gives the others the data of the backup. "
+					+ "A list in the configuration is restored whole, so its newer elements are deleted. Without a "
 					+ "path, it also raises the fencing tokens. The field refused lists what was not restored. "
 					+ "With the fingerprint of a dry run, it begins only if it would still write the same znodes.")
 	@ApiResponse(responseCode = "400", description = "The backup is damaged. Nothing was changed.")
@@ -161,8 +162,8 @@ class BackupController {
 	private static void requireSamePlan(RestoreView plan, String fingerprint) {
 		if (!plan.fingerprint().equals(fingerprint)) {
 			throw Problem.RESTORE_CHANGED.exception(
-					"The restore would write other znodes than its preview has shown: it would create %d, and overwrite %d."
-						.formatted(plan.created().count(), plan.changed().count()));
+					"The restore would write other znodes than its preview has shown: it would create %d, overwrite %d, and delete %d."
+						.formatted(plan.created().count(), plan.changed().count(), plan.deleted().count()));
 		}
 	}
 

@@ -78,7 +78,8 @@ final class Backups {
 	/**
 	 * Restores the given backup and returns a report of the changes. Creates missing
 	 * znodes, overwrites data that differs, advances sequence counters, and recreates
-	 * instances with health checks. Znodes that were created after the backup are kept.
+	 * instances with health checks. Znodes that were created after the backup are kept,
+	 * unless they belong to a restored list.
 	 * <p>
 	 * Rejects a server's snapshot unless the request allows a partial backup, and a path
 	 * that cannot be restored. Except in a dry run, writes the change log record first,
@@ -154,7 +155,7 @@ final class Backups {
 	}
 
 	private static ProblemException restoreInterrupted(RestoreWrites writes, KeeperException failure) {
-		int writtenCount = writes.created.count() + writes.changed.count();
+		int writtenCount = writes.created.count() + writes.changed.count() + writes.deleted.count();
 		boolean timedOut = failure.code() == KeeperException.Code.OPERATIONTIMEOUT;
 		String cause = timedOut ? "ZooKeeper does not answer" : failure.getMessage();
 		return Problem.RESTORE_INTERRUPTED

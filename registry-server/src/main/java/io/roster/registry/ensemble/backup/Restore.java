@@ -34,8 +34,8 @@ import org.apache.zookeeper.data.Stat;
 
 /**
  * A single restore of a verified backup. Restores the znodes, their sequence counters and
- * the instances with health checks. Znodes that were created after the backup are kept.
- * An interrupted restore can be repeated.
+ * the instances with health checks. Znodes that were created after the backup are kept,
+ * unless they belong to a restored list. An interrupted restore can be repeated.
  */
 @RequiredArgsConstructor
 final class Restore {
@@ -250,19 +250,20 @@ final class Restore {
 	}
 
 	/**
-	 * Returns the report of this restore: the backup's statistics, the created, changed
-	 * and refused znodes, and the paths of other installations and foreign trees in the
-	 * backup, which are not restored. Both flags are only copied into the report.
+	 * Returns the report of this restore: the backup's statistics, the created, changed,
+	 * deleted and refused znodes, and the paths of other installations and foreign trees
+	 * in the backup, which are not restored. Both flags are only copied into the report.
 	 */
 	RestoreView toView(boolean isOtherEnsemble, boolean areTokensRaised) {
 		// Only what is written counts. A refused path of the tokens has the time in it.
 		Fingerprint fingerprint = new Fingerprint().add(this.survey.lastZxid + " " + areTokensRaised)
 			.add(this.writes.created.fingerprint())
-			.add(this.writes.changed.fingerprint());
+			.add(this.writes.changed.fingerprint())
+			.add(this.writes.deleted.fingerprint());
 		return new RestoreView(Instant.ofEpochMilli(this.survey.lastChange), this.survey.znodeCount,
-				this.writes.created.toView(), this.writes.changed.toView(), this.writes.refused.toView(),
-				this.writes.reasons, this.writes.split, this.survey.scope.installations(), this.survey.scope.leftOut(),
-				areTokensRaised, isOtherEnsemble, false, fingerprint.text());
+				this.writes.created.toView(), this.writes.changed.toView(), this.writes.deleted.toView(),
+				this.writes.refused.toView(), this.writes.reasons, this.writes.split, this.survey.scope.installations(),
+				this.survey.scope.leftOut(), areTokensRaised, isOtherEnsemble, false, fingerprint.text());
 	}
 
 }

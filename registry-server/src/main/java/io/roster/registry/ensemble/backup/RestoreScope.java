@@ -401,6 +401,16 @@ final class RestoreScope {
 		return root + "/" + ConfigReader.applicationOf(root, path);
 	}
 
+	/** Returns the folder of the application or profile that contains the path. */
+	String configFolderOf(String path) {
+		return ConfigReader.folderOf(this.roots.config(), path);
+	}
+
+	/** Returns whether a list element that the backup lacks may be deleted. */
+	boolean mayDelete(String path) {
+		return isSelected(path) && !isLeftOut(path);
+	}
+
 	/**
 	 * Returns whether applications may write to the given path: the tree of the locks, or
 	 * exactly the root of the instances or of the services.

@@ -13,6 +13,7 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param znodes the number of znodes in the backup
  * @param created the znodes that were missing
  * @param changed the znodes whose data differed from the backup
+ * @param deleted the znodes that a restored list did not have in the backup
  * @param refused the znodes that could not be restored
  * @param reasons the reason for each listed refusal, by path
  * @param split the applications whose values do not fit into one transaction
@@ -22,12 +23,13 @@ import io.swagger.v3.oas.annotations.media.Schema;
  * @param otherEnsemble whether this is a full restore of a backup from a different
  * ensemble
  * @param logGap whether writes are missing from a member's archive
- * @param fingerprint a hash of all created and changed paths
+ * @param fingerprint a hash of all created, changed and deleted paths
  */
 record RestoreView(@Schema(description = "When the newest znode of the backup was written") Instant lastChange,
 		@Schema(description = "How many znodes the backup has", example = "1234") int znodes,
 		@Schema(description = "Znodes that were missing") Some created,
 		@Schema(description = "Znodes that had other data, which is lost") Some changed,
+		@Schema(description = "Znodes that a restored list did not have in the backup. Their data is lost.") Some deleted,
 		@Schema(description = "Znodes that are not restored") Some refused,
 		@Schema(description = "For each listed path in refused, the reason",
 				example = "{}") Map<String, String> reasons,
@@ -41,12 +43,12 @@ record RestoreView(@Schema(description = "When the newest znode of the backup wa
 		@Schema(description = "Whether all of another ensemble is restored.", example = "false") boolean otherEnsemble,
 		@Schema(description = "A warning: the log of a member's archive has a gap, whose writes are not restored.",
 				example = "false") boolean logGap,
-		@Schema(description = "Stands for the paths in created and changed. Send that of a dry run with the restore.",
+		@Schema(description = "Stands for the paths in created, changed and deleted. Send that of a dry run with the restore.",
 				example = "5d41402abc4b2a76b9719d911017c592") String fingerprint) {
 
 	RestoreView withLogGap() {
-		return new RestoreView(this.lastChange, this.znodes, this.created, this.changed, this.refused, this.reasons,
-				this.split, this.installations, this.leftOut, this.tokensRaised, this.otherEnsemble, true,
+		return new RestoreView(this.lastChange, this.znodes, this.created, this.changed, this.deleted, this.refused,
+				this.reasons, this.split, this.installations, this.leftOut, this.tokensRaised, this.otherEnsemble, true,
 				this.fingerprint);
 	}
 

@@ -36,6 +36,8 @@ final class RestoreWrites {
 
 	final PathList changed;
 
+	final PathList deleted;
+
 	final PathList refused;
 
 	/**
@@ -65,8 +67,8 @@ final class RestoreWrites {
 	 * paths are only counted
 	 */
 	RestoreWrites(Znodes znodes, boolean isDryRun, int maxPaths) {
-		this(new PathList(maxPaths), new PathList(maxPaths), new PathList(maxPaths), new TreeMap<>(), new ArrayList<>(),
-				"", znodes, isDryRun);
+		this(new PathList(maxPaths), new PathList(maxPaths), new PathList(maxPaths), new PathList(maxPaths),
+				new TreeMap<>(), new ArrayList<>(), "", znodes, isDryRun);
 	}
 
 	/**
@@ -76,8 +78,8 @@ final class RestoreWrites {
 	 * may have users that are unknown to this server.
 	 */
 	RestoreWrites forTeam(String team, Znodes session, ZnodeRoots roots) throws KeeperException, InterruptedException {
-		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.refused, this.reasons, this.split,
-				team, session, this.isDryRun);
+		RestoreWrites writes = new RestoreWrites(this.created, this.changed, this.deleted, this.refused, this.reasons,
+				this.split, team, session, this.isDryRun);
 		BlockingReplies
 			.requireReply(session.readAcl(roots.locks(), (acl) -> writes.inheritAcl(ZnodeGrant.SHARED, acl)));
 		BlockingReplies

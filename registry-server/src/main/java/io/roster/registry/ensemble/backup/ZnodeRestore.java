@@ -7,6 +7,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 import io.roster.coordination.ZnodeAccess;
@@ -99,18 +100,29 @@ final class ZnodeRestore {
 	}
 
 	/**
-	 * Restores the values of an application together. The queue must be empty.
+	 * Restores the values of an application together, and its lists whole. The queue must
+	 * be empty.
 	 * @param folder the path of the application, without a profile
 	 */
 	void restoreApplication(SavedApplications applications, String folder)
 			throws IOException, KeeperException, InterruptedException {
 		ApplicationTransaction transaction = new ApplicationTransaction(folder, this.writes);
+		Map<String, ListRestore> listsByFolder = new TreeMap<>();
 		applications.read(folder, (znode) -> {
+			listsByFolder
+				.computeIfAbsent(this.scope.configFolderOf(znode.path()),
+						(path) -> new ListRestore(this.session, this.scope, transaction, path))
+				.addSaved(znode);
 			if (enqueue(znode)) {
 				addDifferences(transaction);
 			}
 		});
 		addDifferences(transaction);
+		for (ListRestore lists : listsByFolder.values()) {
+			if (!transaction.isRefused()) {
+				lists.deleteSurplus();
+			}
+		}
 		transaction.commit();
 	}
 

@@ -136,6 +136,62 @@ class RestoreScopeTests {
 		assertZnode("/app/a=2");
 	}
 
+	/** The paths are relative to the folder of an application. */
+	@ParameterizedTest(name = "{0}")
+	@CsvSource(delimiter = '|', textBlock = """
+			a longer list         | h[0]=a h[1]=b  | h[0]=x h[1]=y h[2]=z     | h[2]
+			only an added element | h[0]=a         | h[1]=b other=1           | h[1]
+			other fields          | r[0].id=a      | r[0].uri=x r[1].id=y     | r[0].uri r[1].id
+			a nested list         | r[0].h[0]=a    | r[0].h[1]=x r[0].g[0]=y  | r[0].h[1] r[0].g[0]
+			commas over indexes   | h=a,b          | -h h[0]=x h[1].id=y      | h[0] h[1].id
+			an empty list         | h=             | -h h[0]=x                | h[0]
+			indexes over commas   | h[0]=a         | -h[0] h=x,y hh=1         | h
+			another spelling      | my-h[0]=a      | myH[0]=x my_h[1]=y       | myH[0] my_h[1]
+			nested znodes         | r[0]/id=a      | r[0]/uri=x r[1]/id=y     | r[0]/uri r[1]/id r[1]
+			an emptied parent     | a.h[0]=a       | a/h[1]=x                 | a/h[1] a
+			a parent with a value | a.h[0]=a       | a=1 a/h[1]=x             | a/h[1]
+			a parent with others  | a.h[0]=a       | a/b=1 a/h[1]=x           | a/h[1]
+			a list in a map       | e[404].h[0]=a  | e[404].h[1]=x e[500].h=y | e[404].h[1]
+			a map with numbers    | e[404]=a       | e[500]=x                 |
+			keys in brackets      | m[a-b][0]=a    | m[ab][0]=x               |
+			a new list            | h[0]=a         | g[0]=x g[1]=y            |
+			""")
+	void aListIsRestoredWhole(String name, String before, String after, @Nullable String deleted, @TempDir Path folder)
+			throws Exception {
+		apply(inShop(before));
+		Path backup = backUp(folder);
+		RestoreView unchanged = plan(backup);
+		apply(inShop(after));
+		List<String> surplus = (deleted != null) ? List.of(inShop(deleted).split(" ")) : List.of();
+		RestoreView plan = plan(backup);
+		assertThat(plan.deleted().paths()).containsExactlyInAnyOrderElementsOf(surplus);
+		assertThat(plan.fingerprint().equals(unchanged.fingerprint())).isEqualTo(surplus.isEmpty());
+		assertThat(restore(backup, null).deleted()).isEqualTo(plan.deleted());
+		for (String written : inShop(after).split(" ", -1)) {
+			String path = written.split("=", 2)[0];
+			if (!path.startsWith("-")) {
+				assertThat(this.programs.exists(path)).as(path).isEqualTo(!surplus.contains(path));
+			}
+		}
+		for (String saved : inShop(before).split(" ", -1)) {
+			assertZnode(saved);
+		}
+	}
+
+	@Test
+	void aListLosesElementsOnlyInItsOwnProfileAndBelowTheSelectedPath(@TempDir Path folder) throws Exception {
+		apply("/config/shop/h[0]=a /config/shop,dev/h[0]=a /config/shop,eu/other=1");
+		Path backup = backUp(folder);
+		apply("/config/shop/h[1]=x /config/shop,dev/h[1]=x /config/shop,eu/h[0]=x");
+		assertThat(restore(backup, "/config/shop/h[0]").deleted().paths()).isEmpty();
+		assertThat(restore(backup, "/config/shop").deleted().paths()).containsExactly("/config/shop/h[1]");
+		assertThat(restore(backup, null).deleted().paths()).containsExactly("/config/shop,dev/h[1]");
+	}
+
+	private static String inShop(String steps) {
+		return steps.replaceAll("(^| )(-?)", "$1$2/config/shop/");
+	}
+
 	@Test
 	void aDryRunNamesALostTreeAndItsQuotaButAnotherPathSucceeds(@TempDir Path folder) throws Exception {
 		apply("/a$b/c=1 /zookeeper/quota/a$b/zookeeper_limits=count=9,bytes=-1");

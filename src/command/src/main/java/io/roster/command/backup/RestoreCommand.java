@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
  * The {@code roster restore} command, which restores znodes from a backup.
  */
 @Command(name = "restore",
-		description = "Bring back the znodes of a backup. First says what changes, and asks. What was created since stays.",
+		description = "Bring back the znodes of a backup. First says what changes, and asks. What was created since stays, except in a restored list.",
 		footer = {
 				"Held locks stay as they are. Of the instances, only those with a health check come back. "
 						+ "A restore without a PATH raises the fencing tokens. An interrupted restore can be repeated.",
@@ -154,7 +154,7 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 	}
 
 	private static boolean writesZnodes(JsonObject plan) {
-		return count(plan, "created") + count(plan, "changed") > 0;
+		return count(plan, "created") + count(plan, "changed") + count(plan, "deleted") > 0;
 	}
 
 	private static boolean raisesTokens(JsonObject plan) {
@@ -162,7 +162,7 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 	}
 
 	private static int count(JsonObject plan, String category) {
-		return plan.getObject(category).getInt("count");
+		return plan.getObject(category, new JsonObject()).getInt("count");
 	}
 
 	private void print(JsonObject result, boolean isPlan, String tense) {
@@ -180,6 +180,7 @@ public final class RestoreCommand extends Subcommand implements Callable<Integer
 		printLeftOut(result.getArray("leftOut", new JsonArray()));
 		printZnodes(result, "created", tense + " created");
 		printZnodes(result, "changed", tense + " changed, and lose what was written since");
+		printZnodes(result, "deleted", tense + " deleted, because a list is restored whole");
 		printZnodes(result, "refused", "cannot be restored");
 		if (!writesZnodes(result) && count(result, "refused") == 0) {
 			terminal().print("No znode needs to be written.");

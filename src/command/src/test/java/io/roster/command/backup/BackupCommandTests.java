@@ -117,6 +117,18 @@ class BackupCommandTests {
 	}
 
 	@Test
+	void thePreviewOfARestoreListsWhatIsDeleted() throws IOException {
+		Path file = Files.write(this.folder.resolve("backup"), snapshot());
+		this.server.answer("GET /caller", "{'role':'operator'}");
+		this.server.answer("POST /ensemble/restore?dryRun=true&all=true",
+				"{'created':{'count':0},'changed':{'count':0},"
+						+ "'deleted':{'count':1,'paths':['/config/shop/hosts[2]']},'refused':{'count':0}}");
+		assertThat(this.server.run("restore", "--dry-run", file.toString()).out())
+			.contains("1 would be deleted", "/config/shop/hosts[2]")
+			.doesNotContain("No znode needs");
+	}
+
+	@Test
 	void theJsonOfARestoreDistinguishesPlanAndResultAndOmitsThePrompt() throws Exception {
 		Path file = Files.write(this.folder.resolve("backup"), snapshot());
 		String plan = "{'fingerprint':'f1','created':{'count':1,'paths':['/a']},'changed':{'count':0},'refused':{'count':0}}";
