@@ -27,6 +27,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -34,9 +35,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.test.system.CapturedOutput;
+import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
 import org.springframework.util.Assert;
 
 import static org.assertj.core.api.Assertions.assertThat;
@@ -98,6 +102,20 @@ class ConfigNextStartTests {
 				assertThat(state(fresh)).isEqualTo("0 {}{} 3").isEqualTo(state(running));
 			}
 		}
+	}
+
+	@Test
+	@ExtendWith(OutputCaptureExtension.class)
+	void aMissingClassIsBlamedOnlyOnAValueThatNamesIt(CapturedOutput output) throws Exception {
+		ConfigOperator operator = new ConfigOperator(ensemble, client, "classes");
+		operator.write("shop.price=2");
+		assertThatThrownBy(() -> operator.run(Plugin.class, "plugin.type=com.example.Absent").close())
+			.hasRootCauseInstanceOf(ClassNotFoundException.class);
+		assertThat(output).doesNotContain("config revert");
+		operator.write("plugin.type=com.example.Mistyped");
+		assertThatThrownBy(() -> operator.run(Plugin.class).close())
+			.hasRootCauseInstanceOf(ClassNotFoundException.class);
+		assertThat(output).contains("config revert classes plugin.type").containsOnlyOnce("config revert");
 	}
 
 	@Test
@@ -443,6 +461,14 @@ class ConfigNextStartTests {
 		@PostConstruct
 		void check() {
 			Assert.isTrue(this.number > 0 && this.number <= 100, "out of range");
+		}
+
+	}
+
+	static class Plugin {
+
+		Plugin(Environment environment) throws ClassNotFoundException {
+			Class.forName(environment.getRequiredProperty("plugin.type"));
 		}
 
 	}

@@ -14,10 +14,13 @@ import org.slf4j.LoggerFactory;
 import org.springframework.boot.SpringApplicationRunListener;
 import org.springframework.boot.bootstrap.ConfigurableBootstrapContext;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.NestedExceptionUtils;
+import org.springframework.util.StringUtils;
 
 /**
  * Logs the commands that revert the most recently changed values when the application
- * fails to start, because one of these values may be the cause.
+ * fails to start, because one of these values may be the cause. If the JVM cannot load or
+ * link a class, only a value that names this class counts.
  */
 final class FailedStart implements SpringApplicationRunListener {
 
@@ -42,6 +45,7 @@ final class FailedStart implements SpringApplicationRunListener {
 			.values()
 			.entrySet()
 			.stream()
+			.filter((entry) -> canCause(entry.getValue(), failure))
 			.sorted(Comparator.comparingLong((value) -> -value.getValue().zxid()))
 			.limit(MAX_LOGGED_VALUES)
 			.map((entry) -> formatRevertLine(entry.getKey(), entry.getValue()))
@@ -52,6 +56,15 @@ final class FailedStart implements SpringApplicationRunListener {
 						+ "These are the most recent changes (use unset instead of revert if a value has no earlier version):{}",
 						newest);
 		}
+	}
+
+	private static boolean canCause(StoredValues.StoredValue value, Throwable failure) {
+		Throwable cause = NestedExceptionUtils.getMostSpecificCause(failure);
+		if (cause instanceof ClassNotFoundException) {
+			String className = cause.getMessage();
+			return StringUtils.hasText(className) && value.text().contains(className);
+		}
+		return !(cause instanceof LinkageError);
 	}
 
 	private static boolean isCausedByBootstrap(ConfigurableApplicationContext context, Throwable failure) {
