@@ -2,8 +2,6 @@ package io.roster.config.spring;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.ConfigImportLoader.PendingImport;
@@ -12,7 +10,6 @@ import io.roster.config.spring.snapshot.ValuesFile;
 import io.roster.config.spring.startup.FallbackRule;
 import io.roster.config.spring.startup.StartCheck;
 import io.roster.config.spring.trial.ConfigState;
-import io.roster.config.spring.values.ImportedValues;
 import io.roster.config.spring.values.ValueHistory;
 import io.roster.coordination.ClientTls;
 import io.roster.coordination.Coordination;
@@ -186,7 +183,7 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		boolean isBootstrap = isBootstrap(application);
 		StartCheck check;
 		try {
-			config.start(new FirstRead(config, mirrors, requiredContexts(imports), properties, file, this.log).read());
+			config.start(new FirstRead(config, mirrors, requiredImports(imports), properties, file, this.log).read());
 			// The bootstrap context cannot use its own TextEncryptor yet, so only the
 			// application's import decides whether the start fails.
 			FallbackRule rule = isBootstrap ? null : new FallbackRule(config, new PeerReports(client));
@@ -249,11 +246,8 @@ public final class ConfigImportReader implements EnvironmentPostProcessor {
 		}
 	}
 
-	private static Set<String> requiredContexts(List<PendingImport> imports) {
-		return imports.stream()
-			.filter((pending) -> !pending.resource.optional)
-			.map((pending) -> ImportedValues.toContextPath(pending.getName()))
-			.collect(Collectors.toSet());
+	private static List<ZnodeConfigResource> requiredImports(List<PendingImport> imports) {
+		return imports.stream().map((pending) -> pending.resource).filter((resource) -> !resource.optional).toList();
 	}
 
 	private CuratorFramework newClient(ZookeeperProperties properties) {

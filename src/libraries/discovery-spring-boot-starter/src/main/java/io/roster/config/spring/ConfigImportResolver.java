@@ -88,7 +88,8 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 			UriComponents uri = parseLocation(location);
 			ZookeeperConfigProperties properties = loadConfigProperties(context);
 			List<ZookeeperPropertySources.Context> znodes;
-			if (uri == null || CollectionUtils.isEmpty(uri.getPathSegments())) {
+			boolean isPlain = uri == null || CollectionUtils.isEmpty(uri.getPathSegments());
+			if (isPlain) {
 				ZookeeperPropertySources sources = new ZookeeperPropertySources(properties,
 						this.logs.getLog(ConfigImportResolver.class));
 				znodes = sources.generateAutomaticContexts(profiles.getAccepted(), false);
@@ -98,7 +99,7 @@ final class ConfigImportResolver implements ConfigDataLocationResolver<ZnodeConf
 			}
 			return znodes.stream()
 				.map((znode) -> new ZnodeConfigResource(znode.getPath(), znode.getProfile(), address(uri),
-						location.isOptional()))
+						location.isOptional(), !isPlain))
 				.toList();
 		}
 

@@ -139,6 +139,12 @@ public final class ConfigMirrors {
 		return readAfter((seen) -> saved.limitedTo(findUnwrittenContexts(seen)), connectionTimeout, onDenied);
 	}
 
+	/** Returns whether the znode of a context exists, even if it has no values. */
+	boolean exists(String context) {
+		Mirror mirror = Objects.requireNonNull(this.mirrors.get(context));
+		return mirror.snapshot().node(mirror.root()).isPresent();
+	}
+
 	/** The child version shows whether an empty context has had values. */
 	private Set<String> findUnwrittenContexts(Map<String, Snapshot> snapshots) {
 		Set<String> unwritten = new HashSet<>();

@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 
 import io.roster.config.spring.snapshot.ValuesFile;
 import io.roster.config.spring.trial.ConfigState;
@@ -29,12 +28,19 @@ import org.springframework.cloud.zookeeper.ZookeeperProperties;
  * connection is refused.
  * <p>
  * If ZooKeeper has lost its data, the file has the values of the imports that are empty.
+ * Any other path that a required import writes out must exist, except in a test.
  *
- * @param requiredContexts the znodes of the imports without {@code optional:}
+ * @param requiredImports the imports without {@code optional:}
  * @param log a log that keeps its messages until the logging system has started
  */
-record FirstRead(ConfigState config, ConfigMirrors mirrors, Set<String> requiredContexts,
+record FirstRead(ConfigState config, ConfigMirrors mirrors, List<ZnodeConfigResource> requiredImports,
 		ZookeeperProperties properties, @Nullable ValuesFile file, Log log) {
+
+	/**
+	 * The property source with which Spring Cloud runs the start again, to refresh an
+	 * application that has a bootstrap context.
+	 */
+	private static final String REFRESH_SOURCE = "refreshArgs";
 
 	/**
 	 * Blocks while reading.
@@ -52,9 +58,10 @@ record FirstRead(ConfigState config, ConfigMirrors mirrors, Set<String> required
 			return readWithoutZooKeeper(findConnectionProblem(), inTest);
 		}
 		List<Map.Entry<String, String>> denials = new ArrayList<>();
+		ValuesFile.Content saved = readSnapshot();
 		StoredValues read;
 		try {
-			read = this.mirrors.readFirst(readSavedValues(),
+			read = this.mirrors.readFirst((saved != null) ? saved.values() : StoredValues.NONE,
 					(context, reason) -> denials.add(Map.entry(context, reason)));
 		}
 		catch (IllegalStateException ex) {
@@ -62,8 +69,30 @@ record FirstRead(ConfigState config, ConfigMirrors mirrors, Set<String> required
 				.formatted(this.properties.getConnectString(), ex.getCause()), inTest);
 		}
 		denials.forEach((denial) -> onDenied(denial.getKey(), denial.getValue()));
+		boolean isRefresh = this.config.environment().getPropertySources().contains(REFRESH_SOURCE);
+		if (!inTest && !isRefresh) {
+			requireWrittenPaths(read.lost().isEmpty() ? null : saved);
+		}
 		logLostValues(read);
 		return read;
+	}
+
+	/** Exempts the imports of a snapshot that stands in for ZooKeeper's lost data. */
+	private void requireWrittenPaths(ValuesFile.@Nullable Content supplied) {
+		List<String> missing = this.requiredImports.stream()
+			.filter((resource) -> resource.isWrittenOut)
+			.map(ZnodeConfigResource::context)
+			.filter((context) -> !this.mirrors.exists(context))
+			.filter((context) -> supplied == null || supplied.missingContexts().contains(context))
+			.sorted()
+			.toList();
+		if (!missing.isEmpty()) {
+			throw new IllegalStateException(("spring.config.import names %s, which ZooKeeper at %s does not have. "
+					+ "Correct the path, or store a value there with 'roster config set'. "
+					+ "If the application may start without these values, import optional:zookeeper:%s")
+				.formatted(String.join(" and ", missing), this.properties.getConnectString(),
+						String.join(";", missing)));
+		}
 	}
 
 	private boolean awaitConnection() {
@@ -86,19 +115,19 @@ record FirstRead(ConfigState config, ConfigMirrors mirrors, Set<String> required
 		return "The configuration in ZooKeeper was not read. " + problem + " (" + ConnectString.PROPERTY + ")";
 	}
 
-	private StoredValues readSavedValues() {
+	private ValuesFile.@Nullable Content readSnapshot() {
 		try {
-			return (this.file != null) ? this.file.read().values() : StoredValues.NONE;
+			return (this.file != null) ? this.file.read() : null;
 		}
 		catch (IOException ex) {
 			this.log.debug("The snapshot is not used: " + ex.getMessage());
-			return StoredValues.NONE;
+			return null;
 		}
 	}
 
 	private void onDenied(String context, String reason) {
 		String message = "The configuration in znode " + context + " was not read. " + reason;
-		if (this.requiredContexts.contains(context)) {
+		if (this.requiredImports.stream().anyMatch((resource) -> resource.context().equals(context))) {
 			throw new IllegalStateException(message);
 		}
 		this.log.error(message);
@@ -127,7 +156,7 @@ record FirstRead(ConfigState config, ConfigMirrors mirrors, Set<String> required
 				this.log.warn(remedy);
 			}
 		}
-		if (inTest || this.requiredContexts.isEmpty()) {
+		if (inTest || this.requiredImports.isEmpty()) {
 			return StoredValues.NONE;
 		}
 		throw new InvalidConfigurationPropertyValueException(ConnectString.PROPERTY, this.properties.getConnectString(),

@@ -2,6 +2,7 @@ package io.roster.config.spring;
 
 import java.util.Objects;
 
+import io.roster.config.spring.values.ImportedValues;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.boot.context.config.ConfigDataResource;
@@ -21,6 +22,8 @@ final class ZnodeConfigResource extends ConfigDataResource {
 
 	final boolean optional;
 
+	final boolean isWrittenOut;
+
 	/**
 	 * Creates a resource for a znode.
 	 * @param path the path of the znode
@@ -28,13 +31,21 @@ final class ZnodeConfigResource extends ConfigDataResource {
 	 * profiles
 	 * @param address the {@code host:port} in the import, or {@code null} if it has none
 	 * @param optional whether the application may start without the znode
+	 * @param isWrittenOut whether the import names the path, unlike a plain
+	 * {@code zookeeper:}
 	 */
-	ZnodeConfigResource(String path, @Nullable String profile, @Nullable String address, boolean optional) {
+	ZnodeConfigResource(String path, @Nullable String profile, @Nullable String address, boolean optional,
+			boolean isWrittenOut) {
 		super(optional);
 		this.path = path;
 		this.profile = profile;
 		this.address = address;
 		this.optional = optional;
+		this.isWrittenOut = isWrittenOut;
+	}
+
+	String context() {
+		return ImportedValues.toContextPath(this.path);
 	}
 
 	/**

@@ -25,8 +25,11 @@ import org.junit.jupiter.api.io.TempDir;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
+import org.springframework.cloud.context.refresh.ContextRefresher;
 import org.springframework.cloud.zookeeper.discovery.ZookeeperDiscoveryClient;
 import org.springframework.context.ConfigurableApplicationContext;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.test.context.support.TestPropertySourceUtils;
 import org.springframework.web.bind.annotation.GetMapping;
 import org.springframework.web.bind.annotation.PathVariable;
 import org.springframework.web.bind.annotation.RestController;
@@ -116,6 +119,50 @@ class ConfigImportTests {
 					"--spring.cloud.zookeeper.connection-timeout=1s"))
 			.withStackTraceContaining(NOWHERE)
 			.withStackTraceContaining("roster.config.snapshot-file");
+	}
+
+	@Test
+	void aPathThatIsWrittenOutMustExist() {
+		assertThatException()
+			.isThrownBy(() -> start(ensemble.connectString(),
+					"--spring.config.import=zookeeper:/config/importing;/config/comon;/config/mial,zookeeper:"))
+			.withMessageContainingAll("names /config/comon and /config/mial, which", ensemble.connectString(),
+					"roster config set", "optional:zookeeper:/config/comon;/config/mial");
+	}
+
+	@Test
+	void aPathIsLookedUpBelowTheChroot() throws Exception {
+		write("/team/config/own/price", "1");
+		assertThatException()
+			.isThrownBy(() -> start(ensemble.connectString() + "/team",
+					"--spring.config.import=zookeeper:/config/own;/config/importing"))
+			.withMessageContaining("names /config/importing, which ZooKeeper at " + ensemble.connectString() + "/team");
+	}
+
+	@Test
+	void anEmptyPathAnOptionalPathAndAProfileWithoutValuesDoNotStopTheStart() throws Exception {
+		write("/config/emptied", "");
+		try (ConfigurableApplicationContext context = start(ensemble.connectString(), "--spring.profiles.active=eu",
+				"--spring.config.import=zookeeper:/config/emptied,optional:zookeeper:/config/comon,zookeeper:")) {
+			assertThat(context.getEnvironment().getProperty("ride.price")).isEqualTo("2.50");
+			observer.delete().forPath("/config/emptied");
+			assertThat(context.getBean(ContextRefresher.class).refresh()).doesNotContain("ride.price");
+		}
+	}
+
+	@Test
+	@Tag("variant")
+	void aTestStartsWithoutThePath() {
+		SpringApplication application = TestApplication.application(ensemble, TestApplication.NO_SERVER,
+				"spring.cloud.config.enabled=false");
+		StandardEnvironment environment = new StandardEnvironment();
+		TestPropertySourceUtils.addInlinedPropertiesToEnvironment(environment, "spring.application.name=importing",
+				"spring.cloud.zookeeper.config.enabled=true",
+				"spring.config.import=zookeeper:/config/comon,zookeeper:");
+		application.setEnvironment(environment);
+		try (ConfigurableApplicationContext context = application.run()) {
+			assertThat(context.getEnvironment().getProperty("ride.price")).isEqualTo("2.50");
+		}
 	}
 
 	@Test

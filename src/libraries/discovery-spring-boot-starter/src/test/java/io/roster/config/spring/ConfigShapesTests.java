@@ -181,6 +181,19 @@ class ConfigShapesTests {
 
 	@Test
 	@Tag("variant")
+	void aRefreshOfABootstrapImportSurvivesTheDeletionOfItsPath() throws Exception {
+		ConfigOperator operator = operator("vanishing");
+		operator.write("mutable.number=8");
+		try (ConfigurableApplicationContext context = bootstrap("vanishing",
+				List.of(address(), "spring.config.import: zookeeper:/config/vanishing"), List.of())) {
+			operator.client().delete().deletingChildrenIfNeeded().forPath("/config/vanishing");
+			context.getBean(ContextRefresher.class).refresh();
+			await().until(() -> context.getEnvironment().getProperty("mutable.number") == null);
+		}
+	}
+
+	@Test
+	@Tag("variant")
 	void aRefreshBySpringCloudTakesTheValuesOfABootstrapImportWithoutAWatcher() throws Exception {
 		ConfigOperator operator = operator("manual");
 		try (ConfigurableApplicationContext context = bootstrap("manual",

@@ -204,6 +204,20 @@ class ConfigSnapshotTests {
 	}
 
 	@Test
+	@Tag("variant")
+	void aFileSuppliesItsOwnPathsAfterALossButNoOthers() throws Exception {
+		this.operator.client().create().forPath("/config/emptied", new byte[0]);
+		String paths = REQUIRED + "/config/emptied;/config/shop";
+		start(paths, this.withFile).close();
+		loseAllData();
+		try (ConfigurableApplicationContext early = start(paths, this.withFile)) {
+			assertThat(state(early)).isEqualTo("275 production");
+		}
+		assertThatThrownBy(() -> start(paths + ";/config/comon", this.withFile).close())
+			.hasMessageContaining("names /config/comon, which");
+	}
+
+	@Test
 	void aFileCountsOnlyForItsOwnEnsemble() throws Exception {
 		start(REQUIRED, this.withFile).close();
 		stopZooKeeper();
