@@ -8,6 +8,7 @@ import io.roster.coordination.Subscription;
 import io.roster.http.stream.EventStreams;
 import io.roster.http.stream.StreamEvent;
 import io.roster.http.stream.StreamSource;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
@@ -25,8 +26,8 @@ import org.springframework.web.bind.annotation.RestController;
 import org.springframework.web.servlet.mvc.method.annotation.SseEmitter;
 
 /**
- * Streams the events of all {@link ConsoleFeed} beans over a single connection, because a
- * browser allows only six connections per server.
+ * Streams the events of the {@link ServicesFeed} and of all {@link ConsoleFeed} beans
+ * over a single connection, because a browser allows only six connections per server.
  */
 @Tag(name = "Console")
 @RestController
@@ -53,6 +54,7 @@ class ConsoleStreamController {
 	SseEmitter stream(@Parameter(hidden = true) @RequestHeader(name = HttpHeaders.AUTHORIZATION,
 			required = false) @Nullable String authorization, HttpServletRequest request) {
 		SecretAccess access = SecretAccess.of(request).forStream();
+		MetadataAccess metadataAccess = MetadataAccess.of(request);
 		return this.streams.open(new StreamSource() {
 
 			@Override
@@ -63,6 +65,7 @@ class ConsoleStreamController {
 				for (ConsoleFeed feed : ConsoleStreamController.this.feeds) {
 					subscriptions.add(feed.subscribe(authorization, masking));
 				}
+				subscriptions.add(ConsoleStreamController.this.services.subscribe(metadataAccess, events));
 				return () -> subscriptions.forEach(Subscription::close);
 			}
 

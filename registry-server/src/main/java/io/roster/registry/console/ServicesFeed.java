@@ -16,6 +16,7 @@ import io.roster.discovery.directory.ServiceListener;
 import io.roster.http.stream.StreamEvent;
 import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.instances.registration.ClientStates;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -29,15 +30,15 @@ import org.springframework.stereotype.Component;
  */
 @Component
 @RequiredArgsConstructor
-class ServicesFeed implements ConsoleFeed {
+class ServicesFeed {
 
 	private final Directory directory;
 
 	private final ClientStates clientStates;
 
-	@Override
-	public Subscription subscribe(@Nullable String authorization, Consumer<StreamEvent> events) {
-		ForwardingListener listener = new ForwardingListener(events);
+	/** Subscribes as a {@link ConsoleFeed} does, for a caller with the given access. */
+	Subscription subscribe(MetadataAccess access, Consumer<StreamEvent> events) {
+		ForwardingListener listener = new ForwardingListener(access, events);
 		listener.sendSnapshot();
 		// Send another snapshot after loading, because the directory emits no event if
 		// there are no services.
@@ -60,18 +61,22 @@ class ServicesFeed implements ConsoleFeed {
 				this.directory.age().toMillis()));
 	}
 
-	private ServicesView createSnapshot() {
+	private ServicesView createSnapshot(MetadataAccess access) {
 		ServiceCatalog catalog = this.directory.services();
 		return new ServicesView(catalog.loaded(), catalog.revision(), catalog.stale(), catalog.age().toMillis(),
 				catalog.services()
 					.stream()
 					.map((entry) -> new ServicesView.Service(entry.name(),
-							this.directory.instances(entry.name()).instances().stream().map(this::toView).toList()))
+							this.directory.instances(entry.name())
+								.instances()
+								.stream()
+								.map((each) -> toView(each, access))
+								.toList()))
 					.toList());
 	}
 
-	private ConsoleInstance toView(Instance instance) {
-		return new ConsoleInstance(InstanceView.of(instance), this.clientStates.ipAddress(instance));
+	private ConsoleInstance toView(Instance instance, MetadataAccess access) {
+		return new ConsoleInstance(InstanceView.of(instance, access), this.clientStates.ipAddress(instance));
 	}
 
 	/**
@@ -79,6 +84,8 @@ class ServicesFeed implements ConsoleFeed {
 	 */
 	@RequiredArgsConstructor
 	private final class ForwardingListener implements ServiceListener {
+
+		private final MetadataAccess access;
 
 		private final Consumer<StreamEvent> events;
 
@@ -96,7 +103,7 @@ class ServicesFeed implements ConsoleFeed {
 			if (this.snapshotPending.compareAndSet(false, true)) {
 				this.events.accept(new StreamEvent("services", null, () -> {
 					this.snapshotPending.set(false);
-					return createSnapshot();
+					return createSnapshot(this.access);
 				}));
 			}
 		}
@@ -118,7 +125,7 @@ class ServicesFeed implements ConsoleFeed {
 
 		private void sendInstanceChange(String change, ServiceEvent event, Instance instance) {
 			this.events.accept(new StreamEvent("instance", null,
-					() -> new InstanceChange(change, event.revision(), toView(instance))));
+					() -> new InstanceChange(change, event.revision(), toView(instance, this.access))));
 		}
 
 		/** Sends the current state, because later events may already have been sent. */
@@ -127,10 +134,10 @@ class ServicesFeed implements ConsoleFeed {
 			this.events.accept(new StreamEvent("instance", null, () -> {
 				for (Instance current : ServicesFeed.this.directory.instances(instance.name()).instances()) {
 					if (current.path().equals(instance.path())) {
-						return new InstanceChange("updated", added.revision(), toView(current));
+						return new InstanceChange("updated", added.revision(), toView(current, this.access));
 					}
 				}
-				return new InstanceChange("removed", added.revision(), toView(instance));
+				return new InstanceChange("removed", added.revision(), toView(instance, this.access));
 			}));
 		}
 

@@ -15,6 +15,7 @@ import io.roster.registry.instances.registration.ClientStates.ClientState;
 import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.Registrations;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
@@ -316,7 +317,7 @@ class AgentController extends ConsulErrors {
 	 */
 	private List<ConsulViews.Entry> findCallerInstances(HttpServletRequest request) {
 		ConsulQueries.rejectUnsupportedParameters(request);
-		return this.views.entriesOfAgent(request.getRemoteAddr());
+		return this.views.entriesOfAgent(request.getRemoteAddr(), MetadataAccess.of(request));
 	}
 
 	/**

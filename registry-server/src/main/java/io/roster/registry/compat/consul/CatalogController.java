@@ -11,6 +11,7 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.compat.consul.ConsulAnswers.Query;
 import io.roster.registry.compat.consul.ConsulViews.Entry;
 import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
@@ -60,8 +61,9 @@ class CatalogController extends ConsulErrors {
 		if (Caller.of(request).map(Caller::role).isEmpty()) {
 			return ConsulQueries.answerWithoutToken(request);
 		}
+		MetadataAccess access = MetadataAccess.of(request);
 		return this.queries.answer(ConsulIndex.ALL, new Query<>("services", false,
-				() -> List.of(this.views.tagsOfServices()), (services) -> services, (_) -> true), request);
+				() -> List.of(this.views.tagsOfServices(access)), (services) -> services, (_) -> true), request);
 	}
 
 	/**
@@ -70,7 +72,7 @@ class CatalogController extends ConsulErrors {
 	 */
 	@GetMapping("/catalog/service/{name}")
 	Object service(@PathVariable String name, HttpServletRequest request) {
-		return this.queries.answer(name, new Query<>("catalog", true, () -> this.views.entriesIgnoringCase(name),
+		return this.queries.answer(name, new Query<>("catalog", true, entriesOf(name, request),
 				this.views::toCatalogJson, createTagFilter(request)), request);
 	}
 
@@ -102,9 +104,8 @@ class CatalogController extends ConsulErrors {
 			HttpServletRequest request) {
 		boolean passingOnly = ConsulQueries.isSet(passing);
 		Predicate<Entry> hasTags = createTagFilter(request);
-		return this.queries.answer(name, new Query<>("health", true, () -> this.views.entriesIgnoringCase(name),
-				this.views::toHealthJson, (entry) -> hasTags.test(entry) && (!passingOnly || entry.allChecksPass())),
-				request);
+		return this.queries.answer(name, new Query<>("health", true, entriesOf(name, request), this.views::toHealthJson,
+				(entry) -> hasTags.test(entry) && (!passingOnly || entry.allChecksPass())), request);
 	}
 
 	/**
@@ -112,7 +113,7 @@ class CatalogController extends ConsulErrors {
 	 */
 	@GetMapping("/health/checks/{name}")
 	Object checks(@PathVariable String name, HttpServletRequest request) {
-		return this.queries.answer(name, checks(() -> this.views.entriesIgnoringCase(name), null), request);
+		return this.queries.answer(name, checks(entriesOf(name, request), null), request);
 	}
 
 	/**
@@ -126,8 +127,20 @@ class CatalogController extends ConsulErrors {
 			throw new InvalidRequestException("state",
 					"The state must be any, passing, warning or critical, but is '" + state + "'.");
 		}
-		return this.queries.answer(ConsulIndex.ALL,
-				checks(() -> this.overview.findByCheckState(requiredState), requiredState), request);
+		MetadataAccess access = MetadataAccess.of(request);
+		Supplier<List<Entry>> entries = () -> this.overview.findByCheckState(requiredState)
+			.stream()
+			.map((entry) -> entry.shownTo(access))
+			.toList();
+		return this.queries.answer(ConsulIndex.ALL, checks(entries, requiredState), request);
+	}
+
+	/**
+	 * The role is read at once, because a blocking query is answered on another thread.
+	 */
+	private Supplier<List<Entry>> entriesOf(String service, HttpServletRequest request) {
+		MetadataAccess access = MetadataAccess.of(request);
+		return () -> this.views.entriesIgnoringCase(service, access);
 	}
 
 	/**

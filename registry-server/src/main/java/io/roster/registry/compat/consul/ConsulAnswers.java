@@ -18,6 +18,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
+import io.roster.registry.shared.secrets.MetadataAccess;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -129,6 +130,14 @@ class ConsulAnswers {
 	 */
 	record Query<T>(String name, boolean list, Supplier<? extends Collection<T>> items,
 			Function<? super T, ? extends JsonNode> toJson, Predicate<? super T> filter) {
+
+		/**
+		 * Returns this query with a cache key that only callers with the same access
+		 * share.
+		 */
+		Query<T> cachedFor(MetadataAccess access) {
+			return new Query<>(this.name + " " + access, this.list, this.items, this.toJson, this.filter);
+		}
 
 		/**
 		 * Returns whether the entry's item passes the filter. The cast is safe because

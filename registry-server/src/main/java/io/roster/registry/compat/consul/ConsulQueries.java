@@ -12,6 +12,7 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.compat.consul.ConsulAnswers.Query;
 import io.roster.registry.instances.catalog.LongPolls;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -74,8 +75,9 @@ class ConsulQueries {
 		requireDatacenter(request);
 		long clientIndex = parseIndex(request);
 		Duration wait = parseWait(request);
+		Query<?> ownQuery = query.cachedFor(MetadataAccess.of(request));
 		if (clientIndex == 0 || this.index.lastChangeOf(service) > clientIndex) {
-			return createResponse(service, query, clientIndex);
+			return createResponse(service, ownQuery, clientIndex);
 		}
 		boolean clientIsAhead = clientIndex > this.index.newest();
 		if (clientIsAhead && wait.compareTo(MAX_REPLICA_LAG) > 0) {
@@ -87,7 +89,7 @@ class ConsulQueries {
 				changed.run();
 			}
 			return subscription;
-		}, () -> createResponse(service, query, clientIndex));
+		}, () -> createResponse(service, ownQuery, clientIndex));
 	}
 
 	/** The index is read first, so that the body is at least as recent as the index. */

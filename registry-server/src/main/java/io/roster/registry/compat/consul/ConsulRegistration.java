@@ -17,6 +17,7 @@ import io.roster.registry.instances.model.ClientRegistration;
 import io.roster.registry.instances.model.HealthCheck;
 import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.instances.registration.ClientStates.ClientState;
+import io.roster.registry.shared.ConsulTags;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.node.JsonNodeFactory;

@@ -2,8 +2,10 @@ package io.roster.registry.compat.consul;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
@@ -20,6 +22,8 @@ import io.roster.registry.instances.model.Probe;
 import io.roster.registry.instances.model.RegistrationKey;
 import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.instances.registration.ClientStates.ClientState;
+import io.roster.registry.shared.ConsulTags;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.ArrayNode;
 import tools.jackson.databind.node.JsonNodeFactory;
@@ -44,7 +48,7 @@ class ConsulViews {
 
 	private final ConsulProperties properties;
 
-	private final ServiceCache<ArrayNode> tags;
+	private final Map<MetadataAccess, ServiceCache<ArrayNode>> tags = new EnumMap<>(MetadataAccess.class);
 
 	/**
 	 * Creates the views, with a cache of the distinct, sorted tags of each service.
@@ -54,18 +58,25 @@ class ConsulViews {
 		this.clients = clients;
 		this.index = index;
 		this.properties = properties;
-		this.tags = new ServiceCache<>(directory, (all) -> toJsonArray(
-				all.stream().flatMap((each) -> ConsulTags.read(each.metadata()).stream()).distinct().sorted()));
+		for (MetadataAccess access : MetadataAccess.values()) {
+			this.tags.put(access,
+					new ServiceCache<>(directory,
+							(all) -> toJsonArray(all.stream()
+								.flatMap((each) -> ConsulTags.read(access.show(each.metadata())).stream())
+								.distinct()
+								.sorted())));
+		}
 	}
 
 	/**
 	 * Returns the body for {@code /v1/catalog/services}, which maps each service outside
 	 * lanes to the distinct, sorted tags of all its instances.
 	 */
-	ObjectNode tagsOfServices() {
+	ObjectNode tagsOfServices(MetadataAccess access) {
+		ServiceCache<ArrayNode> cache = Objects.requireNonNull(this.tags.get(access));
 		ObjectNode services = JSON.objectNode();
 		for (String name : servicesOutsideLanes().toList()) {
-			services.set(name, this.tags.get(this.directory.instances(name)));
+			services.set(name, cache.get(this.directory.instances(name)));
 		}
 		return services;
 	}
@@ -88,8 +99,10 @@ class ConsulViews {
 	/**
 	 * Returns the instances of all services with the given name, ignoring case.
 	 */
-	List<Entry> entriesIgnoringCase(String service) {
-		return entries(this.index.findNamesIgnoringCase(service).stream());
+	List<Entry> entriesIgnoringCase(String service, MetadataAccess access) {
+		return entries(this.index.findNamesIgnoringCase(service).stream()).stream()
+			.map((entry) -> entry.shownTo(access))
+			.toList();
 	}
 
 	/**
@@ -103,10 +116,11 @@ class ConsulViews {
 	 * Returns the instances that Consul clients have registered from the given address,
 	 * excluding imported instances and those whose registration has been removed.
 	 */
-	List<Entry> entriesOfAgent(String agent) {
+	List<Entry> entriesOfAgent(String agent, MetadataAccess access) {
 		return entries(this.clients.findByAgent(agent).map(Field.SERVICE::of).distinct()).stream()
 			.filter((entry) -> !entry.replicated() && entry.node().equals(agent))
 			.filter((entry) -> this.clients.state(String.valueOf(entry.instance().registrationId())) != null)
+			.map((entry) -> entry.shownTo(access))
 			.toList();
 	}
 
@@ -128,13 +142,15 @@ class ConsulViews {
 	 * the node, or results in {@code null} if it has no address.
 	 */
 	@Nullable Entry toEntry(Instance instance) {
-		List<String> tags = ConsulTags.read(instance.metadata());
+		Map<String, String> metadata = StatusSetting.metadataOf(instance);
+		List<String> tags = ConsulTags.read(metadata);
 		if (!RegistrationKey.clientOf(instance.registrationId()).equals(ConsulRegistration.CLIENT)) {
 			String address = instance.address();
 			if (address == null) {
 				return null;
 			}
-			return new Entry(instance, instance.id(), address, address, effectiveChecks(instance, null), tags, false);
+			return new Entry(instance, instance.id(), address, address, effectiveChecks(instance, null), metadata, tags,
+					false);
 		}
 		// An instance becomes visible shortly before the state of its registration.
 		ClientState state = this.clients.state(instance);
@@ -142,7 +158,7 @@ class ConsulViews {
 			return null;
 		}
 		return new Entry(instance, Field.ID.of(state), Field.AGENT.of(state), Field.ADDRESS.of(state),
-				effectiveChecks(instance, state), tags, ConsulRegistration.isReplicated(state));
+				effectiveChecks(instance, state), metadata, tags, ConsulRegistration.isReplicated(state));
 	}
 
 	private static List<HealthCheck> effectiveChecks(Instance instance, @Nullable ClientState state) {
@@ -203,7 +219,7 @@ class ConsulViews {
 		service.put("ID", entry.id()).put("Service", entry.instance().name());
 		service.set("Tags", toJsonArray(entry.tags().stream()));
 		ObjectNode metadata = service.put("Address", entry.address()).putObject("Meta");
-		StatusSetting.metadataOf(entry.instance()).forEach(metadata::put);
+		entry.metadata().forEach(metadata::put);
 		metadata.remove(ConsulTags.KEY);
 		if (entry.instance().secure()) {
 			// Spring's Consul client reads this entry to choose HTTPS.
@@ -268,11 +284,24 @@ class ConsulViews {
 	 * @param node the address of the instance's agent
 	 * @param address the address of the instance
 	 * @param checks the health checks
-	 * @param tags the Consul tags
+	 * @param metadata the metadata to show
+	 * @param tags the Consul tags in this metadata
 	 * @param replicated whether the instance was imported from a real Consul agent
 	 */
-	record Entry(Instance instance, String id, String node, String address, List<HealthCheck> checks, List<String> tags,
-			boolean replicated) {
+	record Entry(Instance instance, String id, String node, String address, List<HealthCheck> checks,
+			Map<String, String> metadata, List<String> tags, boolean replicated) {
+
+		/**
+		 * Returns the entry as a caller gets it.
+		 */
+		Entry shownTo(MetadataAccess access) {
+			Map<String, String> shown = access.show(this.metadata);
+			if (shown.equals(this.metadata)) {
+				return this;
+			}
+			return new Entry(this.instance, this.id, this.node, this.address, this.checks, shown,
+					ConsulTags.read(shown), this.replicated);
+		}
 
 		/**
 		 * Returns whether no check is in the warning or critical state.

@@ -221,7 +221,8 @@ class EurekaApplications {
 	 */
 	@Nullable EurekaDocument instance(@Nullable String app, String id) {
 		return list().findNewest(app, id)
-			.map((each) -> EurekaDocument.of("instance", each.jsonWithRenewalTime(renewedAt(each.instance()))))
+			.map((each) -> EurekaDocument.of("instance", List.of(each),
+					(access) -> each.jsonWithRenewalTime(renewedAt(each.instance()), access)))
 			.orElse(null);
 	}
 

@@ -21,6 +21,7 @@ import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.RegistrationProperties;
 import io.roster.registry.instances.registration.Registrations;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Hidden;
 import jakarta.servlet.http.Cookie;
 import jakarta.servlet.http.HttpServletRequest;
@@ -162,7 +163,7 @@ class EurekaController {
 		boolean gzip = Objects.toString(request.getHeader(HttpHeaders.ACCEPT_ENCODING), "").contains("gzip");
 		Format format = json ? Format.JSON : Format.XML;
 		String contentType = json ? MediaType.APPLICATION_JSON_VALUE : MediaType.APPLICATION_XML_VALUE;
-		byte[] body = document.bytes(format, gzip);
+		byte[] body = document.shownTo(MetadataAccess.of(request)).bytes(format, gzip);
 		if (gzip) {
 			response.setHeader(HttpHeaders.CONTENT_ENCODING, "gzip");
 		}
@@ -274,6 +275,7 @@ class EurekaController {
 			throw new InvalidRequestException(InstanceData.STATUS_KEY,
 					InstanceData.STATUS_KEY + " is not allowed in metadata: PUT …/status changes the status.");
 		}
+		MetadataAccess.requireNoMask(metadata);
 		return this.registrations.addMetadata(EurekaRegistration.key(app, id), metadata, RegistrationOwner.of(request));
 	}
 

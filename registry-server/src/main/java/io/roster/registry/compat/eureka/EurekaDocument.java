@@ -3,15 +3,22 @@ package io.roster.registry.compat.eureka;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 import io.roster.registry.shared.GzipPart;
+import io.roster.registry.shared.secrets.MetadataAccess;
+import lombok.AccessLevel;
 import lombok.RequiredArgsConstructor;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
 import tools.jackson.databind.node.JsonNodeFactory;
+
+import org.springframework.util.function.SingletonSupplier;
 
 /**
  * A response body that is available as JSON or XML, with or without gzip. Each
@@ -27,13 +34,29 @@ final class EurekaDocument {
 
 	private final Map<Format, byte[]> compressed = new ConcurrentHashMap<>();
 
+	private final Supplier<EurekaDocument> masked = SingletonSupplier.of(this::mask);
+
 	/**
-	 * Creates a document with the content under the given root element. The content is
-	 * serialized lazily, so it must not be modified afterwards.
+	 * Creates a document with the content under the given root element.
+	 * @param instances the instances in the content
+	 * @param content creates the content for a caller, when it is first needed
 	 */
-	static EurekaDocument of(String root, JsonNode content) {
-		return new EurekaDocument(List.of(new Part((format) -> format.select("{\"" + root + "\":", "")
-				+ format.serializeValue(root, content) + format.select("}", ""))));
+	static EurekaDocument of(String root, List<EurekaInstance> instances, Function<MetadataAccess, JsonNode> content) {
+		return new EurekaDocument(List.of(Part.of(instances, (format, access) -> format.select("{\"" + root + "\":", "")
+				+ format.serializeValue(root, content.apply(access)) + format.select("}", ""))));
+	}
+
+	/**
+	 * Returns the document as a caller gets it. All callers share a document or a part
+	 * that has no secrets.
+	 */
+	EurekaDocument shownTo(MetadataAccess access) {
+		return (access == MetadataAccess.REAL) ? this : this.masked.get();
+	}
+
+	private EurekaDocument mask() {
+		List<Part> maskedParts = this.parts.stream().map((part) -> part.masked.get().orElse(part)).toList();
+		return maskedParts.equals(this.parts) ? this : new EurekaDocument(maskedParts);
 	}
 
 	byte[] bytes(Format format, boolean gzip) {
@@ -95,14 +118,35 @@ final class EurekaDocument {
 	/**
 	 * A fragment of a document that caches its plain and compressed text for each format.
 	 */
-	@RequiredArgsConstructor
+	@RequiredArgsConstructor(access = AccessLevel.PRIVATE)
 	static final class Part {
 
 		private final Function<Format, String> text;
 
+		/** Supplies the part for viewers, if this part has a secret. */
+		private final Supplier<Optional<Part>> masked;
+
 		private final Map<Format, String> plain = new ConcurrentHashMap<>();
 
 		private final Map<Format, GzipPart> compressed = new ConcurrentHashMap<>();
+
+		/** Creates a part that is the same for all callers. */
+		Part(Function<Format, String> text) {
+			this(text, Optional::empty);
+		}
+
+		/**
+		 * Creates a part with instances, which are searched for secrets when the first
+		 * viewer asks.
+		 */
+		static Part of(List<EurekaInstance> instances, BiFunction<Format, MetadataAccess, String> text) {
+			return new Part((format) -> text.apply(format, MetadataAccess.REAL), SingletonSupplier.of(() -> {
+				if (instances.stream().noneMatch((each) -> MetadataAccess.MASKED.masks(each.instance().metadata()))) {
+					return Optional.empty();
+				}
+				return Optional.of(new Part((format) -> text.apply(format, MetadataAccess.MASKED)));
+			}));
+		}
 
 	}
 

@@ -6,6 +6,7 @@ import io.roster.discovery.Endpoint;
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instances.model.StatusSetting;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.node.JsonNodeFactory;
 import tools.jackson.databind.node.MissingNode;
@@ -18,7 +19,7 @@ import tools.jackson.databind.node.ObjectNode;
  * @param version the version of the fields
  * @param fields the fields that the Eureka client registered, or generated fields for
  * other instances
- * @param json the JSON that is sent to Eureka clients, which must not be modified
+ * @param json the JSON with the real metadata, which must not be modified
  */
 record EurekaInstance(Instance instance, long version, ObjectNode fields, ObjectNode json) {
 
@@ -55,12 +56,24 @@ record EurekaInstance(Instance instance, long version, ObjectNode fields, Object
 	}
 
 	/**
+	 * Returns the JSON as a caller gets it, which must not be modified.
+	 */
+	ObjectNode json(MetadataAccess access) {
+		if (!access.masks(this.instance.metadata())) {
+			return this.json;
+		}
+		ObjectNode masked = this.json.deepCopy();
+		access.showInPlace(masked.path("metadata"));
+		return masked;
+	}
+
+	/**
 	 * Returns a copy of the JSON with the given renewal time, for a request for this
 	 * instance alone. Lists are shared by all clients and are not updated by heartbeats.
 	 * @param renewedAt the time of the last heartbeat, in milliseconds since the epoch
 	 */
-	ObjectNode jsonWithRenewalTime(long renewedAt) {
-		ObjectNode renewed = this.json.deepCopy();
+	ObjectNode jsonWithRenewalTime(long renewedAt, MetadataAccess access) {
+		ObjectNode renewed = json(access).deepCopy();
 		((ObjectNode) renewed.get("leaseInfo")).put(RENEWED_AT, renewedAt);
 		return renewed;
 	}

@@ -208,9 +208,15 @@ final class EurekaList {
 	synchronized @Nullable EurekaDocument application(String name) {
 		String app = name.toUpperCase(Locale.ROOT);
 		return this.documentCache.computeIfAbsent(app, (_) -> {
-			ObjectNode content = JsonNodeFactory.instance.objectNode().put("name", app);
-			instances(app).forEach((each) -> content.withArrayProperty("instance").add(each.json()));
-			return content.has("instance") ? EurekaDocument.of("application", content) : null;
+			List<EurekaInstance> instances = instances(app);
+			if (instances.isEmpty()) {
+				return null;
+			}
+			return EurekaDocument.of("application", instances, (access) -> {
+				ObjectNode content = JsonNodeFactory.instance.objectNode().put("name", app);
+				instances.forEach((each) -> content.withArrayProperty("instance").add(each.json(access)));
+				return content;
+			});
 		});
 	}
 

@@ -7,6 +7,7 @@ import java.util.Map;
 
 import io.roster.registry.compat.eureka.EurekaDocument.Format;
 import io.roster.registry.compat.eureka.EurekaDocument.Part;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -35,8 +36,8 @@ final class EurekaPages {
 			if (to == entries.size() || entries.get(to - 1).endsPage) {
 				String precedingApp = (from > 0) ? entries.get(from - 1).app : null;
 				Page page = new Page(precedingApp, List.copyOf(entries.subList(from, to)));
-				parts
-					.add(this.pages.computeIfAbsent(page, (key) -> before.getOrDefault(key, new Part(key::serialize))));
+				parts.add(this.pages.computeIfAbsent(page,
+						(key) -> before.containsKey(key) ? before.get(key) : key.toPart()));
 				from = to;
 			}
 		}
@@ -105,11 +106,15 @@ final class EurekaPages {
 	 */
 	private record Page(@Nullable String openApplication, List<Entry> entries) {
 
+		Part toPart() {
+			return Part.of(this.entries.stream().map((entry) -> entry.instance).toList(), this::serialize);
+		}
+
 		/**
 		 * Serializes the entries, grouped by application. The element of the last
 		 * application is left open.
 		 */
-		String serialize(Format format) {
+		String serialize(Format format, MetadataAccess access) {
 			StringBuilder text = new StringBuilder();
 			String app = this.openApplication;
 			for (Entry entry : this.entries) {
@@ -123,7 +128,7 @@ final class EurekaPages {
 					String name = format.serializeField("name", entry.app);
 					text.append(format.select("{" + name + "\"instance\":[", "<application>" + name));
 				}
-				text.append(format.serializeValue("instance", entry.instance.json()));
+				text.append(format.serializeValue("instance", entry.instance.json(access)));
 				app = entry.app;
 			}
 			return text.toString();

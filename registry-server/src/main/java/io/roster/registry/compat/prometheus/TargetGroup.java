@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import io.roster.discovery.Endpoint;
 import io.roster.discovery.Instance;
 import io.roster.discovery.lane.Lanes;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 import org.springframework.util.StringUtils;
@@ -18,8 +19,8 @@ import org.springframework.util.StringUtils;
  *
  * @param targets the host and port of the instance's Actuator
  * @param labels the labels for relabelling: the service, the instance's id and status,
- * and its metadata with the keys converted to valid label names. An instance in a lane
- * also has the label {@code instance_lane}
+ * and its metadata without secrets, with the keys converted to valid label names. An
+ * instance in a lane also has the label {@code instance_lane}
  * @see <a href="https://prometheus.io/docs/prometheus/latest/http_sd/">Prometheus: HTTP
  * SD</a>
  */
@@ -50,7 +51,7 @@ record TargetGroup(List<String> targets, Map<String, String> labels) {
 	 */
 	static TargetGroup of(Instance instance) {
 		Map<String, String> labels = new TreeMap<>();
-		Map<String, String> metadata = instance.metadata();
+		Map<String, String> metadata = MetadataAccess.withoutSecrets(instance.metadata());
 		labels.put("__scheme__", scheme(instance));
 		String path = metadata.get(MANAGEMENT_PATH);
 		if (path != null) {

@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 
 import io.roster.config.ConfigZnodes;
 import io.roster.registry.shared.ZnodeRoots;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.roster.registry.shared.secrets.SecretAccess;
 import io.roster.registry.shared.secrets.SecretRule;
 import lombok.RequiredArgsConstructor;
@@ -71,7 +72,10 @@ class ZnodeSecrets {
 		// A service or a lock may have a name such as "token".
 		boolean isNamedByUser = ZnodeRoots.isIn(path, this.roots.instances())
 				|| ZnodeRoots.isIn(path, this.roots.services()) || ZnodeRoots.isIn(path, this.roots.locks());
-		return SecretRule.mask(isNamedByUser ? "" : ConfigZnodes.keyOf(path), text);
+		if (isNamedByUser) {
+			return SecretRule.mask("", MetadataAccess.maskStoredJson(text));
+		}
+		return SecretRule.mask(ConfigZnodes.keyOf(path), text);
 	}
 
 	private String keyOf(String path, String application) {

@@ -13,6 +13,7 @@ import io.roster.discovery.directory.ServiceListener;
 import io.roster.http.stream.StreamEvent;
 import io.roster.http.stream.StreamSource;
 import io.roster.registry.instances.model.InstanceView;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +27,8 @@ class ServiceStream implements StreamSource {
 	private final Directory directory;
 
 	private final ServiceViewCache views;
+
+	private final MetadataAccess access;
 
 	/**
 	 * The name of the service, or {@code null} for all services.
@@ -106,15 +109,15 @@ class ServiceStream implements StreamSource {
 	private StreamEvent toStreamEvent(ServiceEvent event) {
 		return switch (event) {
 			case ServiceEvent.Snapshot snapshot ->
-				new StreamEvent("snapshot", event.revision(), () -> this.views.toView(snapshot.list()));
+				new StreamEvent("snapshot", event.revision(), () -> this.views.toView(snapshot.list(), this.access));
 			case ServiceEvent.Added added -> toStreamEvent("added", event, added.instance());
 			case ServiceEvent.Updated updated -> toStreamEvent("updated", event, updated.after());
 			case ServiceEvent.Removed removed -> toStreamEvent("removed", event, removed.instance());
 		};
 	}
 
-	private static StreamEvent toStreamEvent(String name, ServiceEvent event, Instance instance) {
-		return new StreamEvent(name, event.revision(), () -> InstanceView.of(instance));
+	private StreamEvent toStreamEvent(String name, ServiceEvent event, Instance instance) {
+		return new StreamEvent(name, event.revision(), () -> InstanceView.of(instance, this.access));
 	}
 
 }

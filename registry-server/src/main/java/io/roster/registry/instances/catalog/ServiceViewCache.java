@@ -1,6 +1,7 @@
 package io.roster.registry.instances.catalog;
 
 import java.util.List;
+import java.util.Optional;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
@@ -8,6 +9,7 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.directory.ServiceList;
 import io.roster.registry.instances.model.InstanceView;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import tools.jackson.core.io.SerializedString;
 import tools.jackson.databind.SerializationFeature;
@@ -29,6 +31,9 @@ class ServiceViewCache {
 
 	private final ServiceCache<Instances> serializedInstances;
 
+	/** The lists for viewers. Empty for a list without secrets, which all roles share. */
+	private final ServiceCache<Optional<Instances>> maskedInstances;
+
 	/**
 	 * The number of instances of each service that are up and not suspect. A suspect
 	 * instance is still listed although its znode is gone.
@@ -41,7 +46,8 @@ class ServiceViewCache {
 	ServiceViewCache(JsonMapper json, Directory directory) {
 		this.json = json;
 		this.directory = directory;
-		this.serializedInstances = new ServiceCache<>(directory, this::serialize);
+		this.serializedInstances = new ServiceCache<>(directory, (all) -> serialize(all, MetadataAccess.REAL));
+		this.maskedInstances = new ServiceCache<>(directory, this::serializeIfMasked);
 		this.upCounts = new ServiceCache<>(directory,
 				(all) -> all.stream().filter((each) -> each.status() == InstanceStatus.UP && !each.suspect()).count());
 	}
@@ -56,8 +62,10 @@ class ServiceViewCache {
 		return new CatalogView.Entry(service.name(), service.instances(), this.upCounts.get(list).intValue());
 	}
 
-	ServiceView toView(ServiceList list) {
-		Instances instances = this.serializedInstances.get(list);
+	ServiceView toView(ServiceList list, MetadataAccess access) {
+		Optional<Instances> masked = (access == MetadataAccess.MASKED) ? this.maskedInstances.get(list)
+				: Optional.empty();
+		Instances instances = masked.orElseGet(() -> this.serializedInstances.get(list));
 		return new ServiceView(list.revision(), list.stale(), list.age().toMillis(), list.name(), instances);
 	}
 
@@ -70,11 +78,20 @@ class ServiceViewCache {
 		return this.json.writeValueAsBytes(empty).length - Instances.NONE.length + view.instances().length;
 	}
 
+	private Optional<Instances> serializeIfMasked(List<Instance> instances) {
+		if (instances.stream().map(Instance::metadata).noneMatch(MetadataAccess.MASKED::masks)) {
+			return Optional.empty();
+		}
+		return Optional.of(serialize(instances, MetadataAccess.MASKED));
+	}
+
 	/** Writes a single line, because server-sent events use the same text. */
-	private Instances serialize(List<Instance> instances) {
-		return new Instances(new SerializedString(this.json.writer()
-			.without(SerializationFeature.INDENT_OUTPUT)
-			.writeValueAsString(instances.stream().map(InstanceView::of).toList())));
+	private Instances serialize(List<Instance> instances, MetadataAccess access) {
+		return new Instances(
+				new SerializedString(this.json.writer()
+					.without(SerializationFeature.INDENT_OUTPUT)
+					.writeValueAsString(instances.stream().map((each) -> InstanceView.of(each, access)).toList())),
+				access);
 	}
 
 	/**
@@ -102,15 +119,19 @@ class ServiceViewCache {
 	 */
 	static final class Instances extends RawValue {
 
-		static final Instances NONE = new Instances(new SerializedString("[]"));
+		static final Instances NONE = new Instances(new SerializedString("[]"), MetadataAccess.REAL);
 
 		/**
 		 * The length of the JSON in UTF-8 bytes.
 		 */
 		private final int length;
 
-		Instances(SerializedString json) {
+		/** {@code MASKED} only if the list contains a mask. */
+		final MetadataAccess access;
+
+		Instances(SerializedString json, MetadataAccess access) {
 			super(json);
+			this.access = access;
 			this.length = json.asUnquotedUTF8().length;
 		}
 

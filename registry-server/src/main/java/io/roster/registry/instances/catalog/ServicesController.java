@@ -11,6 +11,7 @@ import io.roster.http.stream.EventStreams;
 import io.roster.registry.instances.catalog.ServiceViewCache.ServiceView;
 import io.roster.registry.shared.problem.DurationText;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Content;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -90,8 +91,9 @@ class ServicesController {
 	Object service(@PathVariable String name, @RequestParam(required = false) @Nullable String revision,
 			@RequestParam(required = false) @Nullable String wait, HttpServletRequest request) {
 		checkName(name);
+		MetadataAccess access = MetadataAccess.of(request);
 		if (wait == null) {
-			return listInstances(name);
+			return listInstances(name, access);
 		}
 		Duration timeout = parseWait(wait);
 		if (revision == null) {
@@ -103,22 +105,24 @@ class ServicesController {
 					"revision must be the decimal revision of a list that was read before, but is '" + revision + "'.");
 		}
 		if (timeout.toMillis() == 0 || !this.directory.instances(name).loaded()) {
-			return listInstances(name);
+			return listInstances(name, access);
 		}
 		// The first event carries the current list, which may already differ.
 		return this.longPolls.respondOnChange(request, timeout, (changed) -> this.directory.subscribe(name, (event) -> {
 			if (!event.revision().equals(revision)) {
 				changed.run();
 			}
-		}), () -> listInstances(name));
+		}), () -> listInstances(name, access));
 	}
 
-	private ResponseEntity<ServiceView> listInstances(String name) {
+	private ResponseEntity<ServiceView> listInstances(String name, MetadataAccess access) {
 		ServiceList list = this.directory.instances(name);
 		Problem.requireLoaded(list.loaded(), this.directory::refusal);
-		ServiceView view = this.views.toView(list);
+		ServiceView view = this.views.toView(list, access);
+		// A browser must not revalidate the list that it has stored for another role.
+		String version = list.revision() + ((view.instances().access == MetadataAccess.MASKED) ? "-masked" : "");
 		// With a Content-Length, a short response takes one socket write instead of two.
-		return okWithEtag(list.revision(), list.stale())
+		return okWithEtag(version, list.stale())
 			// Ignore the charset that the client accepts: the length assumes UTF-8.
 			.contentType(MediaType.APPLICATION_JSON)
 			.contentLength(this.views.contentLength(view))
@@ -136,9 +140,11 @@ class ServicesController {
 					+ "stream ends.")
 	@GetMapping(path = "/services/{name}/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
 	SseEmitter stream(@PathVariable String name,
-			@RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId) {
+			@RequestHeader(name = "Last-Event-ID", required = false) @Nullable String lastEventId,
+			HttpServletRequest request) {
 		checkName(name);
-		return this.streams.open(new ServiceStream(this.directory, this.views, name, lastEventId));
+		return this.streams
+			.open(new ServiceStream(this.directory, this.views, MetadataAccess.of(request), name, lastEventId));
 	}
 
 	/**
@@ -149,8 +155,8 @@ class ServicesController {
 					+ "service. A heartbeat with `complete: true` follows the snapshots. Before that, a missing "
 					+ "service may still have instances.")
 	@GetMapping(path = "/stream", produces = MediaType.TEXT_EVENT_STREAM_VALUE)
-	SseEmitter stream() {
-		return this.streams.open(new ServiceStream(this.directory, this.views, null, null));
+	SseEmitter stream(HttpServletRequest request) {
+		return this.streams.open(new ServiceStream(this.directory, this.views, MetadataAccess.of(request), null, null));
 	}
 
 	/** The check is lenient, because any program may have registered the service. */

@@ -24,7 +24,8 @@
  * registry-server reads all services. Until the lists are loaded, from ZooKeeper or the
  * snapshot file, {@code Problem.requireLoaded} rejects the request with status 503.</li>
  * <li>{@code ServiceViewCache} serializes the {@code InstanceView} of each instance as
- * JSON, once for each revision.</li>
+ * JSON, once for each revision. If the metadata has a secret, viewers get a second list,
+ * which {@code MetadataAccess} masks.</li>
  * </ol>
  */
 @NullMarked

@@ -16,6 +16,7 @@ import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -83,14 +84,14 @@ class InstanceController {
 		Author author = Author.of(request, body.reason());
 		InstanceEdit edit = body.toEdit(author);
 		if (ifStatus == null && ifSetAt == null && !unlessLast) {
-			return InstanceView.of(this.edits.edit(find(name, id), edit, author));
+			return InstanceView.of(this.edits.edit(find(name, id), edit, author), MetadataAccess.REAL);
 		}
 		Conditions conditions = new Conditions(ifStatus, ifSetAt, unlessLast);
 		return this.turns.inTurn(() -> {
 			this.turns.catchUp();
 			Instance instance = find(name, id);
 			conditions.check(instance, takesLastInstance(instance, edit));
-			return InstanceView.of(this.edits.edit(instance, edit, author));
+			return InstanceView.of(this.edits.edit(instance, edit, author), MetadataAccess.REAL);
 		});
 	}
 
@@ -115,7 +116,7 @@ class InstanceController {
 			String violation = findViolation(instance, isLast);
 			if (violation != null) {
 				throw Problem.INSTANCES_CHANGED.exception(violation)
-					.with("current", InstanceView.of(instance))
+					.with("current", InstanceView.of(instance, MetadataAccess.REAL))
 					.with("last", isLast);
 			}
 		}
@@ -159,6 +160,7 @@ class InstanceController {
 			}
 			if (this.metadata != null) {
 				Problem.requireValidUnicode("metadata", this.metadata.values().toString());
+				MetadataAccess.requireNoMask(this.metadata);
 				if (StatusSetting.KEYS.stream().anyMatch(this.metadata::containsKey)) {
 					throw new InvalidRequestException("metadata",
 							"The entries %s belong to the status.".formatted(String.join(", ", StatusSetting.KEYS)));

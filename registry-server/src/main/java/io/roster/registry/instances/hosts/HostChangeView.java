@@ -7,6 +7,7 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.instances.model.StatusSetting;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -35,15 +36,16 @@ record HostChangeView(@Schema(description = "The address", example = "10.20.1.3"
 			@Schema(description = "The operator whose status is removed. null if none is") @Nullable StatusSetting removedSetting) {
 
 		static Line unchanged(Instance instance) {
-			return new Line(Outcome.UNCHANGED, null, InstanceView.of(instance), null);
+			return new Line(Outcome.UNCHANGED, null, InstanceView.of(instance, MetadataAccess.REAL), null);
 		}
 
 		static Line changed(Instance before, Instance after) {
-			return new Line(Outcome.CHANGED, null, InstanceView.of(after), StatusSetting.of(before));
+			return new Line(Outcome.CHANGED, null, InstanceView.of(after, MetadataAccess.REAL),
+					StatusSetting.of(before));
 		}
 
 		static Line failed(Instance instance, String problem) {
-			return new Line(Outcome.FAILED, problem, InstanceView.of(instance), null);
+			return new Line(Outcome.FAILED, problem, InstanceView.of(instance, MetadataAccess.REAL), null);
 		}
 
 	}

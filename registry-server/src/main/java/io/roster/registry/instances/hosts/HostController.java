@@ -13,6 +13,7 @@ import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.changes.ChangeLog;
 import io.roster.registry.shared.changes.ChangeLogEntry.Area;
 import io.roster.registry.shared.changes.HostChangeId;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -66,13 +67,14 @@ class HostController {
 	@Operation(summary = "List the instances of a host")
 	@ApiResponse(responseCode = "404", description = "The host has no instances.")
 	@GetMapping("/{host}")
-	HostView host(@PathVariable String host) {
+	HostView host(@PathVariable String host, HttpServletRequest request) {
+		MetadataAccess access = MetadataAccess.of(request);
 		Host wanted = new Host(host);
 		List<InstanceView> instances = this.hosts.survey(wanted)
 			.requireInstances()
 			.instances()
 			.stream()
-			.map(InstanceView::of)
+			.map((instance) -> InstanceView.of(instance, access))
 			.toList();
 		return new HostView(wanted.name(), this.directory.stale(), instances);
 	}

@@ -7,6 +7,7 @@ import java.util.Set;
 import io.roster.discovery.InstanceData;
 import io.roster.discovery.InstanceStatus;
 import io.roster.registry.instances.model.RegistrationKey;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -48,7 +49,8 @@ interface RemoteRegistry extends AutoCloseable {
 	/**
 	 * Parses an instance and adds it to the map under its id. Skips an instance without
 	 * an address. Also skips an instance that the remote registry has itself imported,
-	 * because two registries would otherwise keep it alive for each other.
+	 * because two registries would otherwise keep it alive for each other. Drops the
+	 * metadata that the remote registry has masked.
 	 */
 	static void addIfImportable(JsonNode instance, Map<String, InstanceData> instances) {
 		if (!instance.path("address").isString()) {
@@ -62,10 +64,9 @@ interface RemoteRegistry extends AutoCloseable {
 		for (Map.Entry<String, JsonNode> entry : instance.path("metadata").properties()) {
 			metadata.put(entry.getKey(), entry.getValue().asString());
 		}
-		instances.put(instance.path("id").asString(),
-				new InstanceData(instance.path("address").asString(), instance.path("port").asInt(),
-						instance.path("secure").asBoolean(false),
-						InstanceStatus.read(instance.path("status").asString()), metadata));
+		instances.put(instance.path("id").asString(), new InstanceData(instance.path("address").asString(),
+				instance.path("port").asInt(), instance.path("secure").asBoolean(false),
+				InstanceStatus.read(instance.path("status").asString()), MetadataAccess.withoutMasks(metadata)));
 	}
 
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
+import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.lane.Lanes;
@@ -14,6 +15,7 @@ import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.instances.model.InstanceView;
 import io.roster.registry.shared.changes.Author;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.Parameter;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -53,10 +55,10 @@ class LaneController {
 	 */
 	@Operation(summary = "List the lanes", description = "Returns each lane that has an instance or a share.")
 	@GetMapping
-	LanesView lanes() {
+	LanesView lanes(HttpServletRequest request) {
 		this.shares.requireLoaded();
 		Shares currentShares = this.shares.get();
-		SortedMap<String, List<InstanceView>> lanes = groupInstancesByLane();
+		SortedMap<String, List<InstanceView>> lanes = groupInstancesByLane(MetadataAccess.of(request));
 		currentShares.lanes().forEach((lane) -> lanes.putIfAbsent(lane, List.of()));
 		List<LaneView> views = new ArrayList<>();
 		lanes.forEach((lane, instances) -> views.add(new LaneView(lane, currentShares.percent(lane), instances)));
@@ -84,13 +86,13 @@ class LaneController {
 		if (percent == null) {
 			throw new InvalidRequestException("percent", "percent is missing.");
 		}
-		List<InstanceView> instances = groupInstancesByLane().getOrDefault(name, List.of());
+		List<InstanceView> instances = groupInstancesByLane(MetadataAccess.of(request)).getOrDefault(name, List.of());
 		Author author = Author.of(request, body.reason());
 		Shares written = this.shares.set(name, percent, ifPercent, !instances.isEmpty(), author);
 		return new LaneView(name, written.percent(name), instances);
 	}
 
-	private SortedMap<String, List<InstanceView>> groupInstancesByLane() {
+	private SortedMap<String, List<InstanceView>> groupInstancesByLane(MetadataAccess access) {
 		ServiceCatalog catalog = this.directory.services();
 		Problem.requireLoaded(catalog.loaded(), this.directory::refusal);
 		SortedMap<String, List<InstanceView>> lanes = new TreeMap<>();
@@ -98,8 +100,9 @@ class LaneController {
 			String lane = Lanes.laneOf(service.name());
 			if (lane != null) {
 				List<InstanceView> listed = lanes.computeIfAbsent(lane, (_) -> new ArrayList<>());
-				listed.addAll(
-						this.directory.instances(service.name()).instances().stream().map(InstanceView::of).toList());
+				for (Instance instance : this.directory.instances(service.name()).instances()) {
+					listed.add(InstanceView.of(instance, access));
+				}
 			}
 		}
 		return lanes;

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Map;
 
 import io.roster.discovery.Instance;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * {@code null}
  * @param secure whether the instance uses TLS
  * @param status {@code UP}, {@code DRAINING} or {@code OUT_OF_SERVICE}
- * @param metadata the metadata of the instance
+ * @param metadata the metadata of the instance. The role {@code viewer} gets masks in
+ * place of secrets
  * @param registeredAt when the znode was created
  * @param layout {@code sequential} or {@code curator}
  * @param suspect whether the instance is still listed although its znode is gone, because
@@ -53,12 +55,13 @@ public record InstanceView(String id, String name, @Nullable Integer sequence, S
 	 * Creates the view of an instance. The metadata entries that record who set the
 	 * status are shown as the status setting instead of as metadata.
 	 * @param instance the instance
+	 * @param access the access of the caller that gets the view
 	 * @return the view
 	 */
-	public static InstanceView of(Instance instance) {
+	public static InstanceView of(Instance instance, MetadataAccess access) {
 		return new InstanceView(instance.id(), instance.name(), instance.sequence(), instance.path(),
 				instance.address(), instance.port(), instance.secure(), instance.status().name(),
-				StatusSetting.metadataOf(instance), instance.registeredAt(),
+				access.show(StatusSetting.metadataOf(instance)), instance.registeredAt(),
 				instance.layout().name().toLowerCase(Locale.ROOT), instance.suspect(),
 				RegistrationKey.clientOf(instance.registrationId()), registrationOf(instance),
 				StatusSetting.of(instance));

@@ -11,6 +11,7 @@ import io.roster.discovery.InstanceTooLargeException;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.instances.model.ClientRegistration;
 import io.roster.registry.instances.model.HealthCheck;
+import io.roster.registry.shared.ConsulTags;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.json.JsonMapper;
 

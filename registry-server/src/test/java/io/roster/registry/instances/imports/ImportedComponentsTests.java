@@ -14,6 +14,7 @@ import io.roster.discovery.Layout;
 import io.roster.registry.instances.model.ClientRegistration;
 import io.roster.registry.instances.model.HealthCheck;
 import io.roster.registry.instances.model.InstanceView;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import org.junit.jupiter.api.Test;
 import tools.jackson.databind.json.JsonMapper;
 
@@ -31,7 +32,7 @@ class ImportedComponentsTests {
 		Instance instance = Instance.of("id", "bikesvc", null, "/services/bikesvc/id", data(), null, Layout.CURATOR, 1,
 				null, null, false);
 		Map<String, InstanceData> imported = new HashMap<>();
-		RemoteRegistry.addIfImportable(JSON.valueToTree(InstanceView.of(instance)), imported);
+		RemoteRegistry.addIfImportable(JSON.valueToTree(InstanceView.of(instance, MetadataAccess.REAL)), imported);
 		assertThat(imported).containsEntry("id", data());
 	}
 

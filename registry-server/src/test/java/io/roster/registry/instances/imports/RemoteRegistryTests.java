@@ -7,9 +7,11 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 import com.sun.net.httpserver.HttpServer;
+import io.roster.discovery.InstanceData;
 import io.roster.registry.instances.imports.ImportProperties.Registry;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -89,6 +91,22 @@ class RemoteRegistryTests {
 				this.registry.createClient(new DefaultSslBundleRegistry()));
 		assertThat(polled.instances("billing")).isNull();
 		assertThat(polled.failures()).containsKey("billing");
+	}
+
+	@Test
+	void maskedMetadataIsDropped() throws IOException {
+		String event = """
+				event:added
+				data:{"name":"billing","id":"a","address":"127.0.0.1","port":1,"status":"UP","metadata":\
+				{"user.name":"ann","user.password":"******","mq":"amqp://a:******@mq","tags":"v1,token=******"}}
+
+				""";
+		heartbeat("{'stale':false,'complete':true}");
+		this.line.join().write(event.getBytes(StandardCharsets.UTF_8));
+		heartbeat("{'stale':false,'complete':true}");
+		assertThat(this.streamed.instances("billing")).extractingByKey("a")
+			.extracting(InstanceData::metadata)
+			.isEqualTo(Map.of("user.name", "ann", "tags", "v1"));
 	}
 
 	/** A change of another service follows, which shows that the heartbeat was read. */

@@ -16,6 +16,7 @@ import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.RegistrationProperties;
 import io.roster.registry.instances.registration.Registrations;
 import io.roster.registry.shared.problem.Problem;
+import io.roster.registry.shared.secrets.MetadataAccess;
 import io.swagger.v3.oas.annotations.Operation;
 import io.swagger.v3.oas.annotations.media.Schema;
 import io.swagger.v3.oas.annotations.responses.ApiResponse;
@@ -126,8 +127,8 @@ class RegistrationController {
 	}
 
 	private static RegisteredView toView(InstanceWithTtl registered) {
-		return new RegisteredView(InstanceView.of(registered.instance()), Durations.format(registered.ttl()),
-				registered.expiresIn().toMillis());
+		return new RegisteredView(InstanceView.of(registered.instance(), MetadataAccess.REAL),
+				Durations.format(registered.ttl()), registered.expiresIn().toMillis());
 	}
 
 	private static URI location(InstanceWithTtl registered) {

@@ -1,4 +1,4 @@
-package io.roster.registry.compat.consul;
+package io.roster.registry.shared;
 
 import java.util.List;
 import java.util.Map;
@@ -12,12 +12,12 @@ import tools.jackson.databind.json.JsonMapper;
  * stored in a metadata entry, which applications with Roster's starter can also set. The
  * value is a list such as {@code v1,blue}, or a JSON array if a tag contains a comma.
  */
-final class ConsulTags {
+public final class ConsulTags {
 
 	/**
 	 * The metadata key under which the tags are stored.
 	 */
-	static final String KEY = "tags";
+	public static final String KEY = "tags";
 
 	private ConsulTags() {
 	}
@@ -26,7 +26,7 @@ final class ConsulTags {
 	 * Joins the tags with commas, or returns a JSON array if the joined text would be
 	 * read back differently.
 	 */
-	static String write(List<String> tags) {
+	public static String write(List<String> tags) {
 		String text = String.join(",", tags);
 		if (read(Map.of(KEY, text)).equals(tags)) {
 			return text;
@@ -40,7 +40,7 @@ final class ConsulTags {
 	 * removed. A value that begins with a bracket but is not valid JSON counts as a
 	 * single tag.
 	 */
-	static List<String> read(Map<String, String> metadata) {
+	public static List<String> read(Map<String, String> metadata) {
 		String text = metadata.getOrDefault(KEY, "").strip();
 		if (text.startsWith("[")) {
 			try {

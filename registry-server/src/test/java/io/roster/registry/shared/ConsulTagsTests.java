@@ -1,4 +1,4 @@
-package io.roster.registry.compat.consul;
+package io.roster.registry.shared;
 
 import java.util.List;
 import java.util.Map;
