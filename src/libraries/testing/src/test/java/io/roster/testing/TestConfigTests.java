@@ -44,6 +44,12 @@ class TestConfigTests {
 	}
 
 	@Test
+	void aValueBelowThePrefixOfARecordReachesItsOwnClass(@Autowired Paint paint) {
+		this.config.set("frame.paint.color", "red");
+		assertThat(paint.color).isEqualTo("red");
+	}
+
+	@Test
 	void onlyTheTestGetsTheMessageOfARefusal() throws Exception {
 		assertThatIllegalStateException().isThrownBy(() -> this.config.set("company.seats", "0"))
 			.withMessageContaining("a bike needs a seat");
@@ -80,7 +86,7 @@ class TestConfigTests {
 	}
 
 	@TestConfiguration(proxyBeanMethods = false)
-	@EnableConfigurationProperties({ CompanyProperties.class, Bell.class, Frame.class })
+	@EnableConfigurationProperties({ CompanyProperties.class, Bell.class, Frame.class, Paint.class })
 	static class Beans {
 
 		@Bean
@@ -93,6 +99,17 @@ class TestConfigTests {
 
 	@ConfigurationProperties("frame")
 	record Frame(int size) {
+	}
+
+	@ConfigurationProperties("frame.paint")
+	public static class Paint {
+
+		private String color = "black";
+
+		public void setColor(String color) {
+			this.color = color;
+		}
+
 	}
 
 	@ConfigurationProperties("bell")

@@ -106,9 +106,9 @@ class MovedConfigurationTests {
 			for (Push push : pushes) {
 				String key = push.key();
 				new Outcome(key, states.get(key), before.get(key), after.get(key), push.observe(instance))
-					.verify(this.softly);
-				if (push.promised()) {
-					this.softly.assertThat(states.get(key)).as(key).isEqualTo("IN_USE");
+					.verify(this.softly, push.hasEffect());
+				if (push.promised() != null) {
+					this.softly.assertThat(states.get(key)).as(key).isEqualTo(push.promised());
 				}
 			}
 		}
@@ -120,7 +120,7 @@ class MovedConfigurationTests {
 	private static String push(String name, Instance instance, Push push) {
 		String before = push.observe(instance);
 		String state = registry.push(name, push.key(), push.value());
-		if (state.equals("IN_USE")) {
+		if (state.equals("IN_USE") && push.hasEffect()) {
 			await(push.key() + " is in use, and has an effect").pollDelay(Duration.ZERO)
 				.atMost(Duration.ofSeconds(30))
 				.until(() -> !push.observe(instance).equals(before));
@@ -163,11 +163,11 @@ class MovedConfigurationTests {
 	private record Outcome(String key, @Nullable String state, @Nullable String before, @Nullable String after,
 			String restarted) {
 
-		void verify(SoftAssertions softly) {
+		void verify(SoftAssertions softly, boolean hasEffect) {
 			boolean unchanged = Objects.equals(this.after, this.before);
 			boolean applied = this.restarted.equals(this.after);
 			boolean stateIsTrue = switch (String.valueOf(this.state)) {
-				case "IN_USE" -> applied && !unchanged;
+				case "IN_USE" -> hasEffect ? applied && !unchanged : unchanged && !applied;
 				case "RESTART" -> unchanged && !applied;
 				case "UNREAD" -> unchanged && applied;
 				// If both were true, the probe could not see the effect of the value.

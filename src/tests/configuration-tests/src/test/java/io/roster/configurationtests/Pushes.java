@@ -71,16 +71,18 @@ final class Pushes {
 		return List.of(
 				Push.live("dependent.refreshed.called.text", "new", (app) -> app.suppliedBy("callerOfRefreshed")),
 				Push.live("dependent.refreshed.listed.text", "new", (app) -> app.suppliedBy("callerOfList")),
-				Push.any("dependent.properties.copied.text", "new", (app) -> app.suppliedBy("copyOfProperties")),
+				Push.copied("dependent.properties.copied.text", "new", (app) -> app.suppliedBy("copyOfProperties")),
 				Push.live("dependent.properties.called.text", "new", (app) -> app.suppliedBy("callerOfProperties")),
-				Push.any("dependent.configuration.singleton", "new", (app) -> app.suppliedBy("singletonOfRefreshed")),
-				Push.any("dependent.configuration.lambda", "new", (app) -> app.suppliedBy("lambdaOfRefreshed")),
+				Push.copied("dependent.configuration.singleton", "new",
+						(app) -> app.suppliedBy("singletonOfRefreshed")),
+				Push.copiedIndirectly("dependent.configuration.lambda", "new",
+						(app) -> app.suppliedBy("lambdaOfRefreshed")),
 				Push.live("dependent.configuration.refreshed", "new", (app) -> app.suppliedBy("refreshedOfRefreshed")),
 				Push.live("dependent.refreshed.task.text", "new", (app) -> app.suppliedBy("callerInTask")),
 				Push.live("dependent.field.called.text", "new", (app) -> app.suppliedBy("callerOfField")),
-				Push.any("dependent.chain.text", "new", (app) -> app.suppliedBy("endOfChain")),
+				Push.copiedIndirectly("dependent.chain.text", "new", (app) -> app.suppliedBy("endOfChain")),
 				Push.live("dependent.passed.text", "new", (app) -> app.suppliedBy("callerOfPassed")),
-				Push.any("dependent.shared.text", "new", (app) -> app.suppliedBy("copyInConstructor")),
+				Push.copied("dependent.shared.text", "new", (app) -> app.suppliedBy("copyInConstructor")),
 				Push.live("dependent.controller", "new", (app) -> app.get("/text")));
 	}
 

@@ -14,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.beans.BeanUses;
+import io.roster.config.spring.beans.BoundNames;
 import io.roster.config.spring.beans.RebindableBeans;
 import io.roster.config.spring.beans.Rebinder;
 import io.roster.config.spring.report.MissedValues;
@@ -120,9 +121,10 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 		this.config = config;
 		this.mirrors = mirrors;
 		this.check = check;
-		Rebinder rebinder = new Rebinder(beans, config);
+		BoundNames boundNames = new BoundNames();
+		Rebinder rebinder = new Rebinder(beans, config, boundNames);
 		this.rebindable = new RebindableBeans(rebinder);
-		this.uses = new BeanUses(beans, config, this.rebindable, this::checkNewReaders);
+		this.uses = new BeanUses(beans, config, this.rebindable, boundNames, this::checkNewReaders);
 		this.report = new ReportPublisher(context, mirrors.coordination().client());
 		this.lastRead = config.stored();
 		config.enableLogging();
@@ -315,7 +317,7 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 				log.warn("A bean has failed. Restart the application to be sure of the changes of {}", keys);
 			}
 			else {
-				log.info("The application has taken the changes of {}", keys);
+				logEffect(changes);
 			}
 		}
 		ConfigWatcher source = this.watcher;
@@ -323,6 +325,23 @@ final class ConfigUpdates implements BeanPostProcessor, ApplicationListener<Appl
 			runSafely(() -> this.context.publishEvent(new RefreshEvent(source, latest, source.getEventDesc(latest))));
 		}
 		publishReport();
+	}
+
+	private synchronized void logEffect(List<PropertyChange> changes) {
+		UsageReport usage = new UsageReport(this.config, this.uses, this.lastRead, this.autoRefresh);
+		Set<String> taken = new TreeSet<>();
+		Set<String> lacking = new TreeSet<>();
+		for (PropertyChange change : changes) {
+			Set<String> group = usage.needsRestart(change) ? lacking : taken;
+			group.add(change.key().property());
+		}
+		taken.removeAll(lacking);
+		if (!taken.isEmpty()) {
+			log.info("The application has taken the changes of {}", taken);
+		}
+		if (!lacking.isEmpty()) {
+			log.info("The application needs a restart for the changes of {}", lacking);
+		}
 	}
 
 	/**

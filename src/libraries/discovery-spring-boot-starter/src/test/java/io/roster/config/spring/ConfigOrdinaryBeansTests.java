@@ -102,7 +102,7 @@ class ConfigOrdinaryBeansTests {
 						() -> Integer.parseInt(shop.getBean(Stock.class).timeout())),
 				row("constructed.number", "restart", () -> shop.getBean(ConfigBeans.Constructed.class).number()),
 				row("constructed.numbr", "unread", () -> shop.getBean(ConfigBeans.Constructed.class).number()),
-				row("copied.number", "unknown", () -> shop.getBean("copier", ConfigBeans.Client.class).number()),
+				row("copied.number", "restart", () -> shop.getBean("copier", ConfigBeans.Client.class).number()),
 				row("by-code.number", "unknown", () -> shop.getBean("byCode", ConfigBeans.Client.class).number()));
 	}
 

@@ -21,10 +21,13 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 import org.springframework.beans.factory.annotation.Value;
 import org.springframework.boot.context.properties.ConfigurationProperties;
 import org.springframework.boot.context.properties.EnableConfigurationProperties;
+import org.springframework.boot.context.properties.bind.Name;
 import org.springframework.boot.test.system.CapturedOutput;
 import org.springframework.boot.test.system.OutputCaptureExtension;
 import org.springframework.context.ConfigurableApplicationContext;
@@ -80,10 +83,10 @@ class ConfigUncertainUseTests {
 	}
 
 	@Test
-	void aValueIsUnknownWhileASingletonHasAnotherCopy() throws Exception {
+	void aValueNeedsARestartWhileASingletonHasAnotherCopy() throws Exception {
 		operator.push("ride.number=8", "ride.label=new");
 		assertThat(context.getBean("invoices", ConfigBeans.Client.class).number()).isEqualTo(7);
-		assertThat(operator.shown("ride.number")).startsWith("unknown: bean 'invoices' has read it at the start");
+		assertThat(operator.shown("ride.number")).startsWith("restart: bean 'invoices' has copied it at the start");
 		assertThat(operator.shown("ride.label")).isEqualTo("in use");
 		operator.push("ride.number");
 		assertThat(operator.shown("ride.number")).isEqualTo("in use");
@@ -96,7 +99,29 @@ class ConfigUncertainUseTests {
 		operator.push("late.label=new");
 		assertThat(operator.shown("late.number")).isEqualTo("in use");
 		operator.push("late.number=1");
-		assertThat(operator.shown("late.number")).startsWith("unknown: bean 'receipts'");
+		assertThat(operator.shown("late.number")).startsWith("restart: bean 'receipts'");
+	}
+
+	@ParameterizedTest
+	@CsvSource({ "orders.report.folder, in use", "orders.report.pageSize, in use", "orders.report.titles.de, in use",
+			"orders.report.readers[0], in use", "orders.report.format, restart", "orders.maxSize, restart",
+			"orders.default, restart", "orders.limits.new, restart", "orders.limits[a.b], restart",
+			"orders.stages[0].format, restart", "region, restart", "orders.report.foldr, unread" })
+	void aBeanCountsOnlyForThePropertiesThatItBinds(String key, String state) throws Exception {
+		operator.push(key + "=5");
+		assertThat(operator.shown(key)).startsWith(state);
+		operator.push(key);
+		assertThat(operator.shown(key)).isEqualTo("in use");
+	}
+
+	@Test
+	void aValueThatARecordLacksIsNotLoggedAsTaken(CapturedOutput output) throws Exception {
+		operator.push("orders.report.folder=out", "orders.max-size=9");
+		assertThat(context.getBean(OrderReport.class).folder).isEqualTo("out");
+		assertThat(output.getAll()).contains("has taken the changes of [orders.report.folder]",
+				"needs a restart for the changes of [orders.max-size]");
+		operator.push("orders.report.folder", "orders.max-size");
+		assertThat(output.getAll()).contains("has taken the changes of [orders.max-size, orders.report.folder]");
 	}
 
 	@Test
@@ -145,7 +170,8 @@ class ConfigUncertainUseTests {
 	}
 
 	@Configuration(proxyBeanMethods = false)
-	@EnableConfigurationProperties({ Growing.class, Derived.class, Decoded.class, Plain.class, Timeout.class })
+	@EnableConfigurationProperties({ Growing.class, Derived.class, Decoded.class, Plain.class, Timeout.class,
+			Orders.class, OrderReport.class, Root.class })
 	static class Beans {
 
 		@Value("${v.maxSize} ${v.minSize} ${v.oneSize}")
@@ -177,6 +203,48 @@ class ConfigUncertainUseTests {
 		@Lazy
 		ConfigBeans.Client receipts(ConfigBeans.Plain late) {
 			return new ConfigBeans.Client(late.getNumber());
+		}
+
+	}
+
+	@ConfigurationProperties
+	record Root(String region) {
+	}
+
+	@ConfigurationProperties("orders")
+	record Orders(int maxSize, @Name("default") String standard, Map<String, Integer> limits, List<Layout> stages,
+			Layout report) {
+
+		record Layout(String format) {
+		}
+
+	}
+
+	@ConfigurationProperties("orders.report")
+	public static class OrderReport {
+
+		String folder = "";
+
+		int pageSize;
+
+		private final Map<String, String> titles = new LinkedHashMap<>();
+
+		private final List<String> readers = new ArrayList<>();
+
+		public void setFolder(String folder) {
+			this.folder = folder;
+		}
+
+		public void setPageSize(int pageSize) {
+			this.pageSize = pageSize;
+		}
+
+		public Map<String, String> getTitles() {
+			return this.titles;
+		}
+
+		public List<String> getReaders() {
+			return this.readers;
 		}
 
 	}

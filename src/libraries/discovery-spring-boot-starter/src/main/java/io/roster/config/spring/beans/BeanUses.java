@@ -4,7 +4,6 @@ import java.beans.PropertyDescriptor;
 import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.config.spring.trial.ConfigState;
@@ -46,6 +46,8 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 
 	private final RebindableBeans rebindable;
 
+	private final BoundNames boundNames;
+
 	/**
 	 * Callback that receives the readers of a newly inspected bean. It may change the
 	 * values in use.
@@ -76,13 +78,14 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	private volatile Set<ConfigurationPropertyName> loggingNames = Set.of();
 
 	public BeanUses(DefaultListableBeanFactory beans, ConfigState config, RebindableBeans rebindable,
-			Consumer<List<PropertyReader>> onNewReaders) {
+			BoundNames boundNames, Consumer<List<PropertyReader>> onNewReaders) {
 		this.beans = beans;
 		this.config = config;
 		this.rebindable = rebindable;
+		this.boundNames = boundNames;
 		this.onNewReaders = onNewReaders;
 		this.gateway = new GatewayRefreshes(beans);
-		this.oldCopies = new OldCopies(beans, this::isApplicationClass, this.types);
+		this.oldCopies = new OldCopies(beans, this.types);
 	}
 
 	public GatewayRefreshes gateway() {
@@ -184,15 +187,27 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		injections.referencedNames().forEach(this.config.requestedNames()::add);
 		List<PropertyReader> readers = createReaders(name, type, definition, injections);
 		boolean needsRescheduling = isRefreshScoped(definition) && injections.hasSchedules();
+		Predicate<ConfigurationPropertyName> uses = usedPropertyFilter(name, type, definition, injections);
 		this.types.put(name, type);
-		this.inspectedBeans.put(name, new InspectedBean(type, readers, needsRescheduling, this.config.values().used()));
+		this.inspectedBeans.put(name,
+				new InspectedBean(type, readers, uses, needsRescheduling, this.config.values().used()));
 		if (!readers.isEmpty()) {
 			this.onNewReaders.accept(readers);
 
 			// The callback may have changed the values in use.
 			this.inspectedBeans.put(name,
-					new InspectedBean(type, readers, needsRescheduling, this.config.values().used()));
+					new InspectedBean(type, readers, uses, needsRescheduling, this.config.values().used()));
 		}
+	}
+
+	private Predicate<ConfigurationPropertyName> usedPropertyFilter(String name, Class<?> type,
+			RootBeanDefinition definition, Injections injections) {
+		ConfigurationPropertyName prefix = BoundNames.findPrefix(type, definition);
+		if (prefix == null || name.equals(GatewayRoutes.WEBMVC_BEAN)) {
+			return (_) -> true;
+		}
+		Set<ConfigurationPropertyName> injected = injections.referencedNames().collect(Collectors.toSet());
+		return (property) -> injected.contains(property) || this.boundNames.binds(prefix, type, property);
 	}
 
 	private static boolean isStrictSubtype(Class<?> type, Class<?> supertype) {
@@ -204,7 +219,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		String description = "bean '" + name.replaceFirst("^scopedTarget\\.", "") + "'";
 		PropertyReader.Kind kind = definition.isSingleton() ? PropertyReader.Kind.RESTART : PropertyReader.Kind.LIVE;
 		List<PropertyReader> readers = new ArrayList<>(injections.createReaders(description, kind).toList());
-		ConfigurationPropertyName prefix = BoundFields.findPrefix(type, definition);
+		ConfigurationPropertyName prefix = BoundNames.findPrefix(type, definition);
 		Predicate<ConfigurationPropertyName> isBound = boundPropertyFilter(name, prefix);
 		if (isRefreshScoped(definition)) {
 			Predicate<ConfigurationPropertyName> isRead = isBound;
@@ -224,8 +239,10 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 					kind = PropertyReader.Kind.LIBRARY;
 				}
 				for (PropertyDescriptor property : BeanUtils.getPropertyDescriptors(type)) {
-					this.config.requestedNames()
-						.add(ConfigurationPropertyName.adapt(prefix + "." + property.getName(), '.'));
+					ConfigurationPropertyName bound = prefix
+						.append(ConfigurationPropertyName.adapt(property.getName(), '.'));
+					this.config.requestedNames().add(bound);
+					this.boundNames.of(prefix, type).add(bound);
 				}
 			}
 			readers.add(new PropertyReader(description, isBound, kind,
@@ -318,7 +335,7 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		this.gateway.verdict(key).ifPresent(verdicts::add);
 		this.inspectedBeans.forEach((name, bean) -> {
 			for (PropertyReader reader : bean.readers()) {
-				if (reader.reads(names)) {
+				if (names.stream().filter(reader.reads()).anyMatch(bean.uses())) {
 					verdicts.add(verdict(key, names, name, bean, reader));
 				}
 			}
@@ -360,21 +377,18 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 		if (reader.kind() == PropertyReader.Kind.RESTART || reader.kind() == PropertyReader.Kind.LIBRARY) {
 			return Verdict.USED;
 		}
-		return this.oldCopies.find(name, names, outdatedSingletons(key)).orElse(Verdict.USED);
+		return this.oldCopies.find(name, names, (other) -> isOutdatedSingleton(other, key)).orElse(Verdict.USED);
 	}
 
 	private boolean hasChangedSince(InspectedBean bean, ValueAddress key) {
 		return !Objects.equals(this.config.values().used().get(key), bean.values().get(key));
 	}
 
-	private Set<String> outdatedSingletons(ValueAddress key) {
-		Set<String> names = new HashSet<>();
-		this.inspectedBeans.forEach((name, bean) -> {
-			if (hasChangedSince(bean, key) && this.beans.containsSingleton(name)) {
-				names.add(name);
-			}
-		});
-		return names;
+	/** A rebindable bean is initialized again after its own changes. */
+	private boolean isOutdatedSingleton(String name, ValueAddress key) {
+		InspectedBean bean = this.inspectedBeans.get(name);
+		return bean != null && hasChangedSince(bean, key) && this.beans.containsSingleton(name)
+				&& !this.rebindable.contains(name);
 	}
 
 	/**
@@ -394,11 +408,12 @@ public final class BeanUses implements InstantiationAwareBeanPostProcessor {
 	 *
 	 * @param type the most specific known class of the bean
 	 * @param readers the ways in which the bean reads properties
+	 * @param uses tests whether the bean really uses a property that its readers check
 	 * @param isScheduled whether the bean is refresh-scoped and has scheduled methods
 	 * @param values the values that were in use when the bean was first created
 	 */
-	private record InspectedBean(Class<?> type, List<PropertyReader> readers, boolean isScheduled,
-			Map<ValueAddress, String> values) {
+	private record InspectedBean(Class<?> type, List<PropertyReader> readers, Predicate<ConfigurationPropertyName> uses,
+			boolean isScheduled, Map<ValueAddress, String> values) {
 	}
 
 }

@@ -141,10 +141,6 @@ final class Injections {
 		return this.schedules;
 	}
 
-	List<String> expressions() {
-		return this.annotationValues.stream().map(Map.Entry::getKey).filter((text) -> text.contains("#{")).toList();
-	}
-
 	/**
 	 * Returns the properties that the placeholders in the annotations refer to.
 	 */

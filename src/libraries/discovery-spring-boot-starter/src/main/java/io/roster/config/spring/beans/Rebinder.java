@@ -56,9 +56,12 @@ public final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor
 
 	private final ConfigState config;
 
-	public Rebinder(DefaultListableBeanFactory beans, ConfigState config) {
+	private final BoundNames boundNames;
+
+	public Rebinder(DefaultListableBeanFactory beans, ConfigState config, BoundNames boundNames) {
 		this.beans = beans;
 		this.config = config;
+		this.boundNames = boundNames;
 	}
 
 	/**
@@ -208,7 +211,7 @@ public final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor
 
 	/**
 	 * Returns a handler that adds each property name that the binder asks for to
-	 * {@link ConfigState#requestedNames}, to track which properties the application uses.
+	 * {@link ConfigState#requestedNames} and {@link BoundNames}, to track their use.
 	 * During a rebinding, the handler also skips the final validation and all properties
 	 * that are unrelated to the changes. Clears {@link #NAMES_TO_BIND}, so that only one
 	 * binding is restricted.
@@ -219,9 +222,16 @@ public final class Rebinder implements ConfigurationPropertiesBindHandlerAdvisor
 		NAMES_TO_BIND.remove();
 		return new AbstractBindHandler(handler) {
 
+			private @Nullable Set<ConfigurationPropertyName> requestedForBean;
+
 			@Override
 			public <T> @Nullable Bindable<T> onStart(ConfigurationPropertyName name, Bindable<T> target,
 					BindContext context) {
+				if (this.requestedForBean == null) {
+					// The first request is for the bean itself.
+					this.requestedForBean = Rebinder.this.boundNames.of(name, target.getType().toClass());
+				}
+				this.requestedForBean.add(name);
 				Rebinder.this.config.requestedNames().add(name);
 				boolean binds = names == null || names.stream()
 					.anyMatch((each) -> each.equals(name) || each.isAncestorOf(name) || name.isAncestorOf(each));

@@ -142,10 +142,7 @@ public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest
 
 	private Optional<Verdict> verdictFromReaders(ValueAddress key, Set<ConfigurationPropertyName> names,
 			Set<ConfigurationPropertyName> lookedUp) {
-		Set<ConfigurationPropertyName> bound = names.stream()
-			.filter(this.config.requestedNames()::contains)
-			.collect(Collectors.toSet());
-		Optional<Verdict> beanVerdict = this.uses.verdict(key, bound);
+		Optional<Verdict> beanVerdict = verdictFromBeans(key, names);
 		if (beanVerdict.isPresent()) {
 			return beanVerdict;
 		}
@@ -159,6 +156,21 @@ public record UsageReport(ConfigState config, BeanUses uses, StoredValues latest
 			}
 		}
 		return Optional.empty();
+	}
+
+	private Optional<Verdict> verdictFromBeans(ValueAddress key, Set<ConfigurationPropertyName> names) {
+		return this.uses.verdict(key,
+				names.stream().filter(this.config.requestedNames()::contains).collect(Collectors.toSet()));
+	}
+
+	/**
+	 * Returns whether a bean lacks an accepted change until the next start.
+	 */
+	public boolean needsRestart(PropertyChange change) {
+		boolean isLacking = verdictFromBeans(change.key(), change.names())
+			.filter((verdict) -> verdict.kind() == Kind.RESTART)
+			.isPresent();
+		return isLacking && (change.after() == null || findOverride(change.key()).isEmpty());
 	}
 
 	/**

@@ -76,17 +76,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * Each nested class with {@link Copies} is a small application, which names all values
- * that a change would not reach.
+ * that a change would not reach. Only the certain copies are reported.
  */
 @Tag("slow")
 class OldCopiesTests {
 
 	private static final Logger log = LoggerFactory.getLogger(OldCopiesTests.class);
 
-	private static final Map<String, String> BEANS_BY_PROPERTY = Map.of("ride.price", "ride", "ride.host", "ride",
-			"ride.stops[0]", "ride", "ride.seconds", "ride", "ride.day.rate", "ride", "ride.night.rate", "ride",
-			"ride.window.from", "ride", "rental.price", "rental", "greeting", "scopedTarget.greeter", "farewell",
-			"scopedTarget.greeter");
+	private static final Map<String, List<String>> PROPERTIES_BY_BEAN = Map.of("ride",
+			List.of("ride.price", "ride.host", "ride.stops[0]", "ride.zones[0]", "ride.seconds", "ride.day.rate",
+					"ride.night.rate", "ride.window.from"),
+			"rental", List.of("rental.price"), "scopedTarget.greeter", List.of("greeting", "farewell"));
 
 	static Stream<Class<?>> applications() {
 		return Stream.of(OldCopiesTests.class.getDeclaredClasses())
@@ -96,15 +96,15 @@ class OldCopiesTests {
 
 	@ParameterizedTest
 	@MethodSource("applications")
-	void findsExactlyTheCopiedValues(Class<?> application) {
+	void findsExactlyTheCertainCopies(Class<?> application) {
 		assertThat(reasons(application).keySet())
-			.containsExactlyInAnyOrder(application.getAnnotation(Copies.class).value());
+			.containsExactlyInAnyOrder(application.getAnnotation(Copies.class).reported());
 	}
 
 	@Test
 	void namesTheBeanWithTheCopy() {
 		assertThat(reasons(InConstructor.class)).containsEntry("ride.price",
-				"bean 'application' has read it at the start, and may keep the old value");
+				"bean 'application' has copied it at the start");
 	}
 
 	@Test
@@ -132,9 +132,8 @@ class OldCopiesTests {
 			}
 
 		};
-		assertThat(reasons(withoutFiles.loadClass(Timetable.class.getName())))
-			.containsEntry("ride.price", "bean 'application' may keep the old value: its code cannot be read")
-			.doesNotContainKeys("rental.price", "greeting");
+		assertThat(reasons(Timetable.class)).containsOnlyKeys("ride.price");
+		assertThat(reasons(withoutFiles.loadClass(Timetable.class.getName()))).isEmpty();
 	}
 
 	private static Map<String, String> reasons(Class<?> application) {
@@ -160,12 +159,14 @@ class OldCopiesTests {
 				.stream()
 				.filter(context.getBeanFactory()::containsSingleton)
 				.collect(Collectors.toSet());
-			OldCopies copies = new OldCopies(context.getDefaultListableBeanFactory(),
-					(name) -> name.startsWith("io.roster."), types);
+			OldCopies copies = new OldCopies(context.getDefaultListableBeanFactory(), types);
 			Map<String, String> reasons = new HashMap<>();
-			BEANS_BY_PROPERTY
-				.forEach((key, bean) -> copies.find(bean, Set.of(ConfigurationPropertyName.of(key)), singletons)
-					.ifPresent((verdict) -> reasons.put(key, verdict.reason())));
+			PROPERTIES_BY_BEAN.forEach((bean, keys) -> {
+				for (String key : keys) {
+					copies.find(bean, Set.of(ConfigurationPropertyName.of(key)), singletons::contains)
+						.ifPresent((verdict) -> reasons.put(key, verdict.reason()));
+				}
+			});
 			return reasons;
 		}
 	}
@@ -173,7 +174,10 @@ class OldCopiesTests {
 	@Retention(RetentionPolicy.RUNTIME)
 	@interface Copies {
 
-		String[] value();
+		String[] reported() default {};
+
+		/** The copies that the rule does not cover, and that count as in use. */
+		String[] missed() default {};
 
 	}
 
@@ -214,11 +218,17 @@ class OldCopiesTests {
 
 		List<String> stops = new ArrayList<>();
 
+		final List<String> zones = new ArrayList<>();
+
 		public String host = "localhost";
 
 		String url = "";
 
 		long millis;
+
+		public void setStops(List<String> stops) {
+			this.stops = stops;
+		}
 
 		void setSeconds(int seconds) {
 			this.millis = seconds * 1000L;
@@ -255,6 +265,139 @@ class OldCopiesTests {
 
 	}
 
+	@Copies
+	static class LoggerOfItsClass {
+
+		final Logger logger = LoggerFactory.getLogger(getClass());
+
+		final Ride ride;
+
+		LoggerOfItsClass(Ride ride) {
+			this.ride = ride;
+		}
+
+		@PostConstruct
+		void announce() {
+			if (this.ride.getPrice() == 0) {
+				this.logger.info("Free");
+				return;
+			}
+			this.logger.info("Price: {}", this.ride.getPrice());
+		}
+
+	}
+
+	@Copies
+	static class TemporaryObjects {
+
+		final int standard = new Ride().getPrice();
+
+		@Nullable Fare fare;
+
+		TemporaryObjects(Ride ride) {
+			log.info("Fare: {}", new Fare(ride.getPrice()));
+			if (ride.host.isEmpty()) {
+				this.fare = new Fare(ride.getPrice());
+				throw new IllegalStateException(ride.host);
+			}
+		}
+
+	}
+
+	@Copies(reported = { "ride.price", "ride.host", "ride.night.rate", "rental.price" })
+	static class AfterAGuard {
+
+		@Autowired
+		Ride ride;
+
+		String host = "";
+
+		long rate;
+
+		@PostConstruct
+		void init() {
+			if (this.ride.host.isEmpty()) {
+				throw new IllegalStateException("no host");
+			}
+			this.host = this.ride.host;
+			this.rate = this.ride.night.rate;
+		}
+
+		@Bean
+		Offer offer(Rental rental) {
+			Offer offer = new Offer(this.ride.getPrice(), "day", new Fare(rental.getPrice()));
+			log.info("Offer: {}", offer);
+			return offer;
+		}
+
+		record Offer(Integer price, String label, Fare fare) {
+		}
+
+	}
+
+	@Copies
+	static class RenewedByTask {
+
+		final Ride ride;
+
+		int price;
+
+		RenewedByTask(Ride ride) {
+			this.ride = ride;
+			this.price = ride.getPrice();
+		}
+
+		void renew() {
+			this.price = this.ride.getPrice();
+		}
+
+	}
+
+	@Copies
+	static class RenewedByOtherBean {
+
+		@Bean
+		AtomicInteger price(Ride ride) {
+			return new AtomicInteger(ride.getPrice());
+		}
+
+		@Bean
+		Renewal renewal(Ride ride, AtomicInteger price) {
+			return new Renewal(ride, price);
+		}
+
+		record Renewal(Ride ride, AtomicInteger price) {
+
+			@EventListener(EnvironmentChangeEvent.class)
+			void onChange() {
+				this.price.set(this.ride.getPrice());
+			}
+
+		}
+
+	}
+
+	@Copies(missed = "rental.price")
+	static class FromOneOfTwoBeans {
+
+		final int price;
+
+		FromOneOfTwoBeans(Priced ride, Priced rental) {
+			this.price = rental.getPrice();
+		}
+
+	}
+
+	@Copies
+	record ListReference(List<String> zones) {
+
+		@Autowired
+		ListReference(Ride ride) {
+			this(ride.zones);
+		}
+
+	}
+
 	record Fare(int price) {
 
 		Fare(Ride ride) {
@@ -272,7 +415,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	static class AtEachCall {
 
 		private final Ride ride;
@@ -287,7 +430,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.price")
+	@Copies(reported = "ride.price")
 	@Import(AtEachCall.class)
 	static class InConstructor {
 
@@ -302,7 +445,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.price", "rental.price", "ride.host", "ride.seconds" })
+	@Copies(missed = { "ride.price", "rental.price", "ride.host", "ride.seconds" })
 	static class InInitializers implements InitializingBean {
 
 		@Autowired
@@ -337,7 +480,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.price")
+	@Copies(missed = "ride.price")
 	static class InFieldInitializer extends AtEachCall {
 
 		final int price = price();
@@ -348,7 +491,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.price", "ride.host", "rental.price" })
+	@Copies(missed = { "ride.price", "ride.host", "rental.price" })
 	static class InBeanMethods {
 
 		@Bean
@@ -371,7 +514,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.day.rate", "ride.window.from", "ride.stops[0]" })
+	@Copies(reported = { "ride.day.rate", "ride.window.from", "ride.stops[0]" })
 	record Nested(int rate, Window window, List<String> stops) {
 
 		@Autowired
@@ -381,7 +524,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	record NestedReference(Tariff day) {
 
 		@Autowired
@@ -391,7 +534,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	static class LogsAndChecks extends AtEachCall {
 
 		final long started;
@@ -417,7 +560,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.price", "ride.seconds", "ride.day.rate", "rental.price" })
+	@Copies(missed = { "ride.price", "ride.seconds", "ride.day.rate", "rental.price" })
 	static class LogsAndCopies {
 
 		final int[] rates = new int[1];
@@ -442,7 +585,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.price", "ride.seconds", "ride.day.rate" })
+	@Copies(missed = { "ride.price", "ride.seconds", "ride.day.rate" })
 	static class Decides {
 
 		final int size;
@@ -467,7 +610,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	static class LaterInLambdas {
 
 		@Bean
@@ -478,7 +621,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.price")
+	@Copies(missed = "ride.price")
 	static class AtOnceInLambda {
 
 		final int price;
@@ -489,7 +632,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.host", "ride.price", "rental.price" })
+	@Copies(missed = { "ride.host", "ride.price", "rental.price" })
 	static class HandsOverLambdas {
 
 		@Bean
@@ -517,7 +660,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.price")
+	@Copies(missed = "ride.price")
 	static class KeepsReferenceAndResultOfLambda extends AtEachCall {
 
 		final int price;
@@ -530,7 +673,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("rental.price")
+	@Copies(missed = "rental.price")
 	static class HandsOverProperties {
 
 		@Bean
@@ -542,7 +685,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("rental.price")
+	@Copies(missed = "rental.price")
 	static class HandsOverField {
 
 		@Autowired
@@ -555,7 +698,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("rental.price")
+	@Copies(missed = "rental.price")
 	static class HandsOverAnonymousClass {
 
 		@Bean
@@ -572,7 +715,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	static class LaterInLibraries {
 
 		@Bean
@@ -600,7 +743,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	static class ChecksWithFunctions extends AtEachCall {
 
 		ChecksWithFunctions(Ride ride) {
@@ -619,7 +762,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.host", "ride.stops[0]", "ride.price", "ride.window.from" })
+	@Copies(missed = { "ride.host", "ride.stops[0]", "ride.price", "ride.window.from" })
 	static class CopiesWithFunctions {
 
 		final Window window;
@@ -653,7 +796,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	record CalledBackEachTime(Ride ride) implements AuditorAware, PriceCustomizer {
 
 		@Override
@@ -668,7 +811,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("rental.price")
+	@Copies(reported = "rental.price")
 	static class ThroughInterface {
 
 		@Bean
@@ -678,7 +821,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.price")
+	@Copies(missed = "ride.price")
 	@Import(AtEachCall.class)
 	static class ThroughOtherBean {
 
@@ -689,7 +832,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.price", "ride.host" })
+	@Copies(missed = { "ride.price", "ride.host" })
 	static class WithoutDependency {
 
 		@Value("#{ride.host}")
@@ -702,7 +845,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.host")
+	@Copies(missed = "ride.host")
 	record InConfigurer(Ride ride) implements WebMvcConfigurer {
 
 		@Override
@@ -712,7 +855,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.price")
+	@Copies(missed = "ride.price")
 	static class InFirstTasks implements CommandLineRunner {
 
 		@Autowired
@@ -732,7 +875,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("ride.host")
+	@Copies(missed = "ride.host")
 	static class RenewedByListener {
 
 		@Autowired
@@ -756,7 +899,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("greeting")
+	@Copies(missed = "greeting")
 	static class FromRefreshScope {
 
 		final String greeting;
@@ -767,7 +910,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	@Configuration
 	@RefreshScope
 	static class RefreshedConfigurationPassesReference {
@@ -788,7 +931,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({ "ride.price", "rental.price" })
+	@Copies(reported = "ride.price", missed = "rental.price")
 	@Configuration
 	@RefreshScope
 	static class RefreshedConfigurationPassesValue {
@@ -814,7 +957,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies({})
+	@Copies
 	@Configuration
 	static class CallsRefreshedBeanMethod {
 
@@ -835,7 +978,7 @@ class OldCopiesTests {
 
 	}
 
-	@Copies("rental.price")
+	@Copies(missed = "rental.price")
 	static class InOtherScopes {
 
 		@Bean

@@ -1,8 +1,14 @@
 package io.roster.config.spring.beans;
 
 /**
- * Keeps the properties, and copies nothing. It is not nested, so that another class
- * loader can define it.
+ * Copies the price. It is not nested, so that another class loader can define it.
  */
-record Timetable(OldCopiesTests.Ride ride) {
+final class Timetable {
+
+	final int price;
+
+	Timetable(OldCopiesTests.Ride ride) {
+		this.price = ride.getPrice();
+	}
+
 }
