@@ -6,17 +6,51 @@ import { askWrite, renderEmptyReview, reviewDraft } from 'console/config/editor-
 import { answerWith, confirm, dialog, fileWith, textsOf } from './support/editor.js';
 import { draw, textOf } from './support/page.js';
 
-const toMap = (values) => new Map(Object.entries(values));
+const isSecret = (key) => key.endsWith('password');
 
-function draftOf(originals, opened = originals) {
-  const texts = { originalText: 'original', text: 'edited' };
-  return { application: 'shop', originals: toMap(originals), opened: toMap(opened), ...texts };
+/** Returns the properties with these values. Bob has written the value bob in version 8. */
+function propertiesOf(values, version) {
+  const toProperty = (value) => ({ value, version: version ?? (value === 'bob' ? '8' : '7') });
+  const toEntry = ([key, value]) => [key, { ...toProperty(value), by: 'bob', at: '2027-01-02T03:04:05Z' }];
+  return Object.fromEntries(Object.entries(values).map(toEntry));
 }
 
+function withMasks(properties) {
+  const mask = ([key, property]) => [key, isSecret(key) ? { ...property, value: '******', masked: true } : property];
+  return Object.fromEntries(Object.entries(properties).map(mask));
+}
+
+function draftOf(originals, opened = originals, profiles = {}) {
+  return {
+    application: 'shop',
+    originalText: 'original',
+    text: 'edited',
+    properties: withMasks(propertiesOf(originals)),
+    opened: withMasks(propertiesOf(opened)),
+    openedProfiles: new Map(Object.entries(profiles).map(([name, values]) => [name, propertiesOf(values)])),
+  };
+}
+
+const configOf = (properties, application = 'shop') => ({ application, properties });
+
+const listingOf = (selected, ...profiles) => ({ selected, applications: profiles.map((name) => ({ name: 'shop,' + name })) });
+
 /** Returns the server's answer for an application that has these values. */
-function applicationWith(values, version = '7') {
-  const toEntry = ([key, value]) => [key, { value, version, by: 'bob', at: '2027-01-02T03:04:05Z' }];
-  return { properties: Object.fromEntries(Object.entries(values).map(toEntry)) };
+const applicationWith = (values, version) => listingOf(configOf(propertiesOf(values, version)));
+
+/** Answers the calls for a text and an application with passwords, first with masks. */
+function answerWithSecrets(edited, stored) {
+  const fileOf = (properties) => {
+    const lines = Object.entries(properties).map(([key, { value, masked }]) => ({ key, value, masked }));
+    const isStored = ({ key }) => edited[key] === stored[key]?.value;
+    return { changes: lines.filter((line) => !isStored(line)), unchanged: lines.filter(isStored) };
+  };
+  const lines = propertiesOf(edited);
+  answerWith(fileOf(withMasks(lines)), fileOf(lines), listingOf(configOf(withMasks(stored))), configOf(stored));
+}
+
+function fileWithProfile(profile, values) {
+  return { changes: fileWith(values).changes.map((line) => ({ ...line, profile })), unchanged: [], profiles: [profile] };
 }
 
 function review({ originals, edited, stored = originals, opened = originals }) {
@@ -59,7 +93,7 @@ test('a property that no file can contain is not deleted', async () => {
 });
 
 test("an untouched text is not parsed, and its review names a colleague's change", async () => {
-  answerWith(applicationWith({ size: '7777' }));
+  answerWith(applicationWith({ size: 'bob' }));
   const result = await reviewDraft({ ...draftOf({ size: '20' }), text: 'original' });
   assert.deepEqual(result.changes, []);
   assert.match(textOf(draw(renderEmptyReview(result))), /stay: size .* edit the text again\.$/);
@@ -140,7 +174,9 @@ test('a closed gap stays closed in the new review', async (context) => {
 test('an edited list that somebody has changed is a conflict as a whole', async () => {
   const originals = { 'r[0].id': 'a', 'r[1].id': 'b', 'r[1].timeout': '5', 'r[2].id': 'c', 'r[2].timeout': '5' };
   const stored = { 'r[0].id': 'b', 'r[0].timeout': '5', 'r[1].id': 'c', 'r[1].timeout': '5' };
-  await openReview({ originals, stored, edited: { ...originals, 'r[1].timeout': '9' } });
+  const properties = { ...propertiesOf(stored, '8'), ...propertiesOf({ 'r[1].timeout': '5' }) };
+  answerWith(fileWith({ ...originals, 'r[1].timeout': '9' }), listingOf(configOf(properties)));
+  askWrite(draftOf(originals), await reviewDraft(draftOf(originals)), () => {});
   assert.match(textOf(dialog()), /Somebody changed the list r while you were editing/);
   assert.deepEqual(textsOf(dialog(), '.conflict code'), ['r[0].id', 'r[0].timeout', 'r[1].id', 'r[2].id', 'r[2].timeout']);
   assert.deepEqual(textsOf(dialog(), '.changed code'), ['r[1].timeout']);
@@ -154,28 +190,75 @@ test("a colleague's change of another list, or of a map with numbers, stays", as
 });
 
 test('a mask does not keep the secret of an element that has moved to its index', async () => {
-  const originals = { 'u[0].name': 'a', 'u[0].password': '******' };
-  const stored = applicationWith({ ...originals, 'u[0].name': 'b' }, '8');
-  stored.properties['u[0].password'].masked = true;
-  answerWith(fileWith({ ...originals, 'u[0].role': 'admin' }), stored);
-  await assert.rejects(reviewDraft({ ...draftOf(originals), ...applicationWith(originals) }), /The list u has masks/);
+  const stored = { 'u[0].name': 'b', 'u[0].password': 'of-b' };
+  answerWithSecrets({ ...stored, 'u[0].name': 'a', 'u[0].role': 'admin' }, propertiesOf(stored, '8'));
+  await assert.rejects(reviewDraft(draftOf({ 'u[0].name': 'a', 'u[0].password': 'of-a' })), /The list u has masks/);
+});
+
+test('a pasted password conflicts with a rotation, and hides no other value', async () => {
+  answerWithSecrets({ password: 'old', user: 'old' }, propertiesOf({ password: 'bob' }));
+  const draft = draftOf({ password: 'bob' }, { password: 'old' });
+  const result = await reviewDraft(draft);
+  assert.deepEqual(effects(result), ['password conflict', 'user added']);
+  assert.equal(result.changes[0].value, 'old');
+  askWrite(draft, result, () => {});
+  assert.deepEqual(textsOf(dialog(), '.plus'), ['+added: ******', '+added: old']);
+});
+
+test('a rotation stays if the text keeps the mask', async () => {
+  answerWithSecrets({ password: 'bob', a: '2' }, propertiesOf({ password: 'bob' }));
+  const result = await reviewDraft(draftOf({ password: 'old' }));
+  assert.deepEqual([effects(result), result.keptKeys], [['a added'], ['password']]);
+});
+
+test('a closed gap moves the secret, and not its mask', async () => {
+  const originals = { 'u[0].password': 'of-a', 'u[1].password': 'of-b' };
+  answerWithSecrets({ 'u[1].password': 'of-b' }, propertiesOf(originals));
+  const { changes } = (await reviewDraft(draftOf(originals))).withoutGaps;
+  assert.deepEqual(changes.map(({ key, value, wanted }) => [key, value, wanted?.value]), [
+    ['u[0].password', 'of-b', '******'],
+    ['u[1].password', undefined, undefined],
+  ]);
+});
+
+test("a document replaces its profile, except for a colleague's changes", async () => {
+  const opened = { mine: '1', theirs: '1', both: '1', dropped: '1', gone: '1' };
+  const stored = { mine: '1', theirs: 'bob', both: 'bob', dropped: '1', fresh: 'bob' };
+  const file = fileWithProfile('prod', { mine: '2', theirs: '1', both: '2', gone: '1' });
+  answerWith(file, listingOf(configOf({}), 'dev', 'prod'), configOf(propertiesOf(stored), 'shop,prod'));
+  const result = await reviewDraft(draftOf({}, {}, { prod: opened }));
+  assert.deepEqual(effects(result), ['both conflict', 'dropped deleted', 'mine changed']);
+  assert.deepEqual(result.keptKeys, ['theirs (profile prod)', 'gone (profile prod)', 'fresh (profile prod)']);
+  assert.deepEqual(result.keptProfiles, ['dev']);
+});
+
+test('a review without changes names the profiles that stay', async () => {
+  answerWith(fileWith({}), listingOf(configOf({}), 'dev', 'prod'));
+  const text = textOf(draw(renderEmptyReview(await reviewDraft(draftOf({})))));
+  assert.match(text, /no document for the profiles dev, prod, so their values stay/);
+});
+
+test('a document is refused if the earlier values of the profiles are unknown', async () => {
+  answerWith(fileWithProfile('dev', { a: '1' }), listingOf(configOf({})), configOf({}, 'shop,dev'));
+  await assert.rejects(reviewDraft({ ...draftOf({}), openedProfiles: null }), /profiles could not be read/);
 });
 
 test('a file with profiles has one review and one step, with the versions of its lists', async (context) => {
-  const ofProfile = [{ profile: 'dev', key: 't[0]', value: 'x', version: '0' }, { profile: 'dev', key: 't[1]', before: 'y', version: '5' }];
-  const lists = [{ profile: 'dev', name: 't', version: 'theirs' }];
-  const file = { changes: [{ key: 's[0]', value: 'b' }, ...ofProfile], unchanged: [], lists };
-  const calls = answerWith(file, { ...applicationWith({ 's[0]': 'a' }), lists: { s: 'own' } }, {});
-  const draft = draftOf({ 's[0]': 'a' });
+  const file = fileWithProfile('dev', { 't[0]': 'x' });
+  file.changes.push({ key: 's[0]', value: 'b' });
+  const dev = { 't[0]': 'w', 't[1]': 'y' };
+  const listing = listingOf({ ...configOf(propertiesOf({ 's[0]': 'a' })), lists: { s: 'own' } }, 'dev');
+  const calls = answerWith(file, listing, { ...configOf(propertiesOf(dev), 'shop,dev'), lists: { t: 'theirs' } }, {});
+  const draft = draftOf({ 's[0]': 'a' }, undefined, { dev });
   askWrite(draft, await reviewDraft(draft), () => {});
   assert.deepEqual(textsOf(dialog(), 'li > :first-child'), ['t[1] profile dev', 's[0]', 't[0] profile dev']);
   await confirm(context);
-  assert.deepEqual(calls[2].body.changes, [
+  assert.deepEqual(calls[3].body.changes, [
     { key: 's[0]', value: 'b', version: '7' },
-    ofProfile[0],
-    { profile: 'dev', key: 't[1]', delete: true, version: '5' },
+    { profile: 'dev', key: 't[0]', value: 'x', version: '7' },
+    { profile: 'dev', key: 't[1]', delete: true, version: '7' },
   ]);
-  assert.deepEqual(calls[2].body.lists, [{ name: 's', version: 'own' }, ...lists]);
+  assert.deepEqual(calls[3].body.lists, [{ name: 's', version: 'own' }, { profile: 'dev', name: 't', version: 'theirs' }]);
 });
 
 test('a sentence names at most ten keys', () => {

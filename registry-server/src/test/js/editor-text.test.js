@@ -50,8 +50,8 @@ test('the values are the changed and the unchanged lines, without deletions', as
     unchanged: [{ key: 'b[0]', value: 'x' }],
     warnings: ['Mind the order.'],
   });
-  const { values, warnings } = await parseText('shop', 'a=\nb[0]=x');
-  assert.deepEqual(Object.fromEntries(values), { a: '', 'b[0]': 'x' });
+  const { documents, warnings } = await parseText('shop', 'a=\nb[0]=x');
+  assert.deepEqual([...documents.get(undefined).keys()], ['a', 'b[0]']);
   assert.deepEqual(warnings, ['Mind the order.']);
 });
 
@@ -79,10 +79,12 @@ test('a new secret of a profile gets its own real value', async () => {
   const file = (own, dev, masked) => ({
     changes: [{ key: 'password', value: own, masked }, { profile: 'dev', key: 'password', value: dev, masked }],
     unchanged: [],
+    profiles: ['dev'],
   });
   answerWith(file('******', '******', true), file('one', 'two'));
-  const { values, profiles, masks } = await parseText('shop', PROFILE_TEXT);
-  assert.deepEqual([values.get('password'), profiles.changes[0].value, masks.get('two')], ['one', 'two', '******']);
+  const { documents } = await parseText('shop', PROFILE_TEXT);
+  const passwords = [...documents.values()].map((properties) => properties.get('password'));
+  assert.deepEqual(passwords.map(({ value, secret }) => [value, secret]), [['******', 'one'], ['******', 'two']]);
 });
 
 test('the text of a profile has no documents for profiles', async () => {

@@ -13,6 +13,7 @@ import { renderCurrentUser, renderSignInForm, startSession } from './session.js'
 import { renderDialog } from './dialog.js';
 import { isFocusLost, rememberFocus } from './focus.js';
 import { subscribe } from './live.js';
+import { renderInstallation } from './shared/installation.js';
 import * as model from './model.js';
 import * as overview from './overview/overview.js';
 import * as services from './services/services.js';
@@ -27,7 +28,6 @@ import * as audit from './audit/audit.js';
 addMessages({
   en: {
     'app.name': 'Roster',
-    'app.installation': 'The name of this installation',
     'app.views': 'Views',
     'app.menu': 'Menu',
     'app.language': '中文',
@@ -53,7 +53,6 @@ addMessages({
   },
   zh: {
     'app.name': 'Roster',
-    'app.installation': '此部署的名称',
     'app.views': '视图',
     'app.menu': '菜单',
     'app.language': 'English',
@@ -104,14 +103,6 @@ function renderNavigation() {
         >`,
     )}
   </nav>`;
-}
-
-function renderInstallation() {
-  const name = installationName();
-  if (!name) {
-    return nothing;
-  }
-  return html`<strong class="installation" title=${t('app.installation')}>${name}</strong>`;
 }
 
 function renderConnectionStatus() {

@@ -7,6 +7,7 @@ import { ApiError } from './api.js';
 import { rememberFocus } from './focus.js';
 import { addMessages, t } from './i18n.js';
 import { diffLines } from './shared/diff.js';
+import { renderInstallation } from './shared/installation.js';
 import { redraw } from './store.js';
 
 addMessages({
@@ -50,7 +51,7 @@ let currentQuestion = null;
  * @param question.action receives the values of the named fields, and returns a promise
  * @param question.reload reads the state again after a 412, so that the dialog asks about the new one
  * @param question.canConfirm a function that returns false while there is nothing to confirm
- * @param question.onlyReads whether the action changes nothing
+ * @param question.onlyReads whether the action changes nothing. Other dialogs name the installation
  * @param question.wait the timeout in milliseconds, if the default is too short
  */
 export function openDialog(question) {
@@ -190,13 +191,14 @@ export function renderDialog() {
   if (!currentQuestion) {
     return nothing;
   }
-  const { danger, busy, error } = currentQuestion;
+  const { danger, busy, error, onlyReads } = currentQuestion;
   const [title, text, fields, confirm] = ['title', 'text', 'content', 'confirm']
     .map((name) => currentQuestion[name])
     .map((part) => (typeof part === 'function' ? part() : part));
   const disabled = busy || currentQuestion.canConfirm?.() === false;
   return html`<dialog class="ask" aria-labelledby="ask-title" @cancel=${onCancel}>
     <form @submit=${submit}>
+      ${onlyReads ? nothing : renderInstallation()}
       <h2 id="ask-title">${title}</h2>
       ${text ? html`<p>${text}</p>` : nothing} ${fields}
       ${error ? renderFailure(currentQuestion) : nothing}

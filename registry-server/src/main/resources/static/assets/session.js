@@ -4,6 +4,7 @@
 import { html, nothing } from './lib.js';
 import { callApi, credentials, onRefusedCredentials, onRenewal } from './api.js';
 import { addMessages, t } from './i18n.js';
+import { renderInstallation } from './shared/installation.js';
 import {
   completeSignIn,
   isIssuerCallback,
@@ -247,6 +248,7 @@ export function renderSignInForm() {
   }
   return html`<main class="sign-in">
     <form class="card" @submit=${signIn}>
+      ${renderInstallation()}
       <h1>${t('session.title')}</h1>
       <p>${t('session.why')}</p>
       ${renderIssuerButton()}

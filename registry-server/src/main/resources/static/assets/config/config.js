@@ -72,7 +72,7 @@ async function load() {
     answeredSearch = search;
     error = null;
     const showsAll = state.route.view === 'config' && !application && !searchText;
-    if (showsAll && groupProfiles(applications.applications).length === 1) {
+    if (showsAll && hasOnlyOneChoice(applications.applications)) {
       replaceRoute('config', [applications.applications[0].name]);
     }
   } catch (failure) {
@@ -91,6 +91,11 @@ async function load() {
       ),
     );
   }
+}
+
+/** A user who may configure only other applications needs the list, to add their first values. */
+function hasOnlyOneChoice(listed) {
+  return groupProfiles(listed).length === 1 && (mayConfigure(listed[0].name) || !mayConfigureAny());
 }
 
 function configPath(application, search) {
@@ -165,10 +170,10 @@ function renderApplications(selected) {
   const allLink = html`<a href=${link('config')}>${t('config.showall', { count })}</a>`;
   const onAdd = () => askAdd(isLoaded(selected) ? selectedConfig : null, load);
   const mayAdd = selected ? mayConfigure(selected) : mayConfigureAny();
-  const addButtons = html`<button class="quiet small new" @click=${askNewApplication}>
-      ${t('editor.new')}
-    </button>
-    <button class="quiet small" @click=${onAdd}>${t('config.add')}</button>`;
+  const newButton = html`<button class="quiet small new" @click=${askNewApplication}>
+    ${t('editor.new')}
+  </button>`;
+  const addButton = html`<button class="quiet small" @click=${onAdd}>${t('config.add')}</button>`;
   return html`<section class="card">
     <div class="applications-bar">
       <h2>${t('config.applications')}</h2>
@@ -184,7 +189,7 @@ function renderApplications(selected) {
         .value=${fieldValue(searchText)}
         @input=${onSearchInput}
       />
-      ${mayAdd ? addButtons : nothing}
+      ${mayConfigureAny() ? newButton : nothing} ${mayAdd ? addButton : nothing}
     </div>
     ${selected ? nothing : renderListOrResults()}
   </section>`;

@@ -7,7 +7,8 @@ addMessages({
     'editor.open': 'Edit as text',
     'editor.label': 'Values of {application}',
     'editor.hint': 'Edit the lines, or replace the whole text with YAML or properties. A property ' +
-      'that you remove is deleted. You see the difference before anything is written.',
+      'that you remove is deleted, and a document for a profile replaces that profile. ' +
+      'You see the difference before anything is written.',
     'editor.omitted': 'A file cannot contain these properties, so they stay as they are: {keys}',
     'editor.review': 'Show the difference',
     'editor.same': 'The text changes no value.',
@@ -17,8 +18,10 @@ addMessages({
       'profiles belongs into the text of {application}.',
     'editor.profile.open': 'Edit the text of {application}',
     'editor.profile.use': 'See who uses the profile {profile}',
-    'editor.profiles': 'A profile keeps the stored properties that the text does not name. A list ' +
-      'replaces the whole stored list.',
+    'editor.profiles': 'The text has no document for the {count|profile|profiles} {profiles}, so ' +
+      '{count|its|their} values stay.',
+    'editor.profiles.unread': 'The profiles could not be read when you opened the editor, so changes ' +
+      'by others cannot be detected. Copy your text, cancel, and edit the text again.',
     'editor.lists': 'Somebody changed the {count|list|lists} {lists} while you were editing, so ' +
       'elements may have moved. Your text replaces all elements.',
     'editor.replaced': '{count} of its changes {count|has|have} been undone or replaced since.',
@@ -51,7 +54,7 @@ addMessages({
     'editor.open': '以文本编辑',
     'editor.label': '{application} 的配置',
     'editor.hint': '可以逐行编辑，也可以用 YAML 或 properties 替换全部文本。' +
-      '从文本中移除的配置项将被删除。写入前会先显示差异。',
+      '从文本中移除的配置项将被删除，环境文档会替换该环境的全部配置。写入前会先显示差异。',
     'editor.omitted': '以下配置项无法写在文件中，将保持不变：{keys}',
     'editor.review': '查看差异',
     'editor.same': '文本没有改变任何值。',
@@ -60,7 +63,9 @@ addMessages({
     'editor.profile': '第 {line} 行：这是单个环境的文本。含有环境文档的文件应粘贴到 {application} 的文本中。',
     'editor.profile.open': '编辑 {application} 的文本',
     'editor.profile.use': '查看环境 {profile} 的生效情况',
-    'editor.profiles': '各环境中文本未提及的配置项将保持不变。列表会整体替换已存储的列表。',
+    'editor.profiles': '文本中没有环境 {profiles} 的文档，其配置将保持不变。',
+    'editor.profiles.unread': '打开编辑器时未能读取各环境的配置，因此无法发现他人的修改。' +
+      '请复制您的文本，取消后重新编辑。',
     'editor.lists': '在您编辑期间，有人修改了列表 {lists}，其元素可能已移动。您的文本将替换全部元素。',
     'editor.replaced': '其中 {count} 处改动此后已被撤销或替换。',
     'editor.new': '新建应用',

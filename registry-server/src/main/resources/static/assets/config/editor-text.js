@@ -55,9 +55,9 @@ async function compareText(application, text, options) {
   const body = { text };
   try {
     const answer = await callApi('POST', path, { body, ...options });
-    const { changes, unchanged, lists = [], warnings = [], format } = answer;
+    const { changes, unchanged, profiles = [], warnings = [], format } = answer;
     const lines = [...changes, ...unchanged].filter(({ value }) => value !== undefined);
-    return { lines, changes, lists, warnings, format };
+    return { lines, changes, profiles, warnings, format };
   } catch (error) {
     const { field, cause, line, firstLine, key } = error.problem ?? {};
     if (field === 'profile' && application.includes(',')) {
@@ -80,37 +80,36 @@ function hasYamlComments(text, lines) {
   return (text.match(YAML_COMMENT) ?? []).some((comment) => !allValues.includes(comment.trim()));
 }
 
-/** Gives the changed lines their real values, and returns the mask for each of these values. */
-async function unmask(changes, application, text, signal) {
-  const secrets = changes.filter(({ value, masked }) => masked && value !== undefined);
-  const masks = new Map();
-  if (secrets.length > 0) {
-    const { lines } = await compareText(application, text, { signal, headers: WITH_SECRETS });
-    for (const change of secrets) {
-      const { value } = lines.find(({ profile, key }) => profile === change.profile && key === change.key);
-      masks.set(value, change.value);
-      change.value = value;
-    }
+/** Gives each masked line its real value as secret, and marks those that differ from the stored one. */
+async function addSecrets({ lines, changes }, application, text, signal) {
+  const masked = lines.filter((line) => line.masked);
+  if (masked.length === 0) {
+    return;
   }
-  return masks;
+  const real = await compareText(application, text, { signal, headers: WITH_SECRETS });
+  for (const line of masked) {
+    line.secret = real.lines.find(({ profile, key }) => profile === line.profile && key === line.key).value;
+    // The server also marks a line in which only the stored value is masked.
+    line.masked = line.secret !== line.value;
+    line.isNewSecret = line.masked && changes.includes(line);
+  }
 }
 
 /**
- * Returns {values, masks, profiles, warnings, hasComments} for a properties or YAML text. The values
- * are a map of those without a profile. Unless showsSecrets is set, a stored secret is masked in it,
- * and masks has the text to display for each new one. The documents for profiles are in
- * profiles: {changes, lists}, as the server has compared them. The warnings are the server's.
+ * Returns {documents, warnings, hasComments} for a properties or YAML text. The documents map each
+ * profile of the text to its properties by key. The first has the profile undefined. Unless
+ * showsSecrets is set, a secret is {value, masked, secret, isNewSecret}, with a mask in its value.
  * An error has the property line, if the line is known. The text of a profile cannot have documents
  * for profiles, and the error then names the application in belongsTo.
  */
 export async function parseText(application, text, signal, showsSecrets = false) {
   const options = { signal, headers: showsSecrets ? WITH_SECRETS : WITH_MASKS };
-  const { lines, changes, lists, warnings, format } = await compareText(application, text, options);
-  const masks = await unmask(changes, application, text, signal);
-  const hasProfile = ({ profile }) => profile !== undefined;
-  const values = new Map(lines.filter((line) => !hasProfile(line)).map(({ key, value }) => [key, value]));
-  const profiles = { changes: changes.filter(hasProfile), lists: lists.filter(hasProfile) };
+  const comparison = await compareText(application, text, options);
+  await addSecrets(comparison, application, text, signal);
+  const { lines, profiles, warnings, format } = comparison;
+  const documents = new Map([undefined, ...profiles].map((profile) => [profile, new Map()]));
+  lines.forEach((line) => documents.get(line.profile).set(line.key, line));
   const hasComments =
     format === 'PROPERTIES' ? PROPERTIES_COMMENT.test(text) : hasYamlComments(text, lines);
-  return { values, masks, profiles, warnings, hasComments };
+  return { documents, warnings, hasComments };
 }

@@ -10,8 +10,10 @@ import { mayConfigure } from '../session.js';
 import { hasMasks } from '../shared/secrets.js';
 import { byKey, nameKeys, renderApplicationField } from './changes.js';
 import { askWrite, renderEmptyReview, reviewDraft } from './editor-review.js';
+import { readProfiles } from './editor-sections.js';
 import { fitsIntoText, toText } from './editor-text.js';
 import { readInTime } from './read.js';
+import { renderUndoButton } from './undo-button.js';
 import { STATES, renderInstancesByState, renderUsageBadge, worstState } from './usage.js';
 import './editor-messages.js';
 
@@ -70,7 +72,7 @@ function patchText(area, text) {
 }
 
 /**
- * Gives an untouched draft the stored values as its originals. The first values are kept as opened,
+ * Gives an untouched draft the stored properties. The first properties are kept as opened,
  * because the user may have copied their text, and paste it later. An edit that is undone still
  * counts, because another text would end the browser's redo.
  */
@@ -85,25 +87,25 @@ function followStoredValues(draft, properties) {
   if (text !== draft.text && area?.value === draft.text) {
     patchText(area, text);
   }
-  const originals = new Map(shown.map(({ key, value }) => [key, value]));
-  const showsSecrets = secrets.areShown() && !hasMasks(Object.values(properties));
   Object.assign(draft, {
     properties,
-    showsSecrets,
-    // Masks cannot be compared with secrets.
-    opened: showsSecrets === draft.showsSecrets ? draft.opened : originals,
-    originals,
+    opened: draft.opened ?? properties,
+    showsSecrets: secrets.areShown() && !hasMasks(Object.values(properties)),
     omittedKeys: Object.keys(properties).filter((key) => !fitsIntoText(key)),
     originalText: text,
     text,
   });
 }
 
-/** Adds an empty draft if there is none. The draft gets its values when it is rendered. */
+/**
+ * Adds an empty draft if there is none. The draft gets its values when it is rendered. The profiles
+ * are read now, to tell later what others have changed in them.
+ */
 function addDraft(application) {
   if (!drafts.has(application)) {
     const status = { isTouched: false, busy: false, error: null, emptyReview: null };
-    drafts.set(application, { application, originalText: '', text: '', ...status });
+    const openedProfiles = readProfiles(application);
+    drafts.set(application, { application, openedProfiles, originalText: '', text: '', ...status });
   }
 }
 
@@ -151,6 +153,7 @@ function onCancel(draft) {
     title: t('editor.discard.title'),
     confirm: t('editor.discard'),
     danger: true,
+    onlyReads: true,
     action: async () => closeEditor(draft),
   });
 }
@@ -322,8 +325,15 @@ function renderUseByProfile(config, linkTo) {
   </ul>`;
 }
 
+function renderUndoIfRefused({ application, properties }, onChanged) {
+  const refused = Object.entries(properties)
+    .map(([key, property]) => ({ ...property, key }))
+    .find(({ version, usage }) => version === written.version && worstState(usage) === 'REFUSED');
+  return refused ? renderUndoButton(application, refused, onChanged) : nothing;
+}
+
 /** Renders the step that the editor has written, and who uses it. */
-export function renderWrittenStep(config, linkTo) {
+export function renderWrittenStep(config, linkTo, onChanged) {
   if (written?.application !== config.application) {
     return nothing;
   }
@@ -336,6 +346,7 @@ export function renderWrittenStep(config, linkTo) {
       ${t('editor.written', { version: written.version, count: written.changes.length })}
       ${renderUseByProfile(config, linkTo)}
     </div>
+    ${renderUndoIfRefused(config, onChanged)}
     <button class="quiet small" @click=${onClose}>${t('editor.close')}</button>
   </div>`;
 }

@@ -12,6 +12,7 @@ import { askEdit, askRemove, byKey } from './changes.js';
 import { isEditing, renderEditor, renderEditorButton, renderWrittenStep } from './editor.js';
 import { renderWriter } from './history.js';
 import { showLineBreaks } from './line-breaks.js';
+import { renderUndoButton } from './undo-button.js';
 import { STATES, renderUsageBadge, renderInstancesByState, worstState } from './usage.js';
 
 /**
@@ -180,7 +181,10 @@ function renderRow(config, property, onChanged) {
           ${renderUsageBadge(usage)}
         </button>
       </td>
-      <td class="acts">${renderChangeButton(application, t('config.edit'), key, 'quiet', onEdit)}</td>
+      <td class="acts">
+        ${renderUndoButton(application, property, onChanged)}
+        ${renderChangeButton(application, t('config.edit'), key, 'quiet', onEdit)}
+      </td>
     </tr>
     ${isOpen ? renderDetails(config, property, onChanged) : nothing}`;
 }
@@ -219,7 +223,7 @@ export function renderValues(config, search, onChanged, linkTo) {
   if (isEditing(application)) {
     return renderEditor(config, onChanged, linkTo);
   }
-  return html`${renderWrittenStep(config, linkTo)}${renderStoredValues(config, onChanged)}`;
+  return html`${renderWrittenStep(config, linkTo, onChanged)}${renderStoredValues(config, onChanged)}`;
 }
 
 function renderStoredValues(config, onChanged) {

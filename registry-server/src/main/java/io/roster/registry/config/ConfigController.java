@@ -122,7 +122,8 @@ class ConfigController {
 		List<Edit> edits = List.of(new Edit(valid, value, condition));
 		this.rules.validate(edits);
 		this.rules.requireNoFile(valid, value);
-		this.rules.requireNoTypo(valid);
+		this.rules.requireNoValueInNewName(valid);
+		edits.forEach(this.rules::requireNoSpaceInNewName);
 		Author author = Author.of(request, body.reason());
 		Boolean masked = edits.getFirst().carriesMask() ? true : null;
 		StepView step = this.writer.write(edits, author);

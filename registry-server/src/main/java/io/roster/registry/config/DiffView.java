@@ -32,6 +32,8 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		@Schema(description = "What acts differently than in Spring Cloud Config Server",
 				example = "[\"spring.config.import of bikesvc selects no files or profiles in Roster.\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> warnings,
 		@Schema(description = "The format in which the file was read. Only with checkProperties") @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable FileFormat format,
+		@Schema(description = "The profiles that have a document in the file, even an empty one. Only with checkProperties",
+				example = "[\"dev\"]") @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable List<String> profiles,
 		@JsonIgnore String application) implements Maskable {
 
 	/**
@@ -40,7 +42,8 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	 * spelling or a shorter list.
 	 */
 	static DiffView compare(String application, ConfigFile file, ConfigSnapshot config) {
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), null, null, application);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), null, null, null,
+				application);
 		file.profiles().forEach((name, values) -> {
 			Predicate<String> isReplaced = file.replacedBy(values.keySet());
 			diff.addProfile(application, name, values, config, isReplaced);
@@ -56,7 +59,8 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 		Set<String> profiles = new TreeSet<>(file.profiles().keySet());
 		profiles.add(ConfigFile.NO_PROFILE);
 		storedProfiles(application, config).stream().filter(file::isSelected).forEach(profiles::add);
-		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), null, null, application);
+		DiffView diff = new DiffView(new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), null, null, null,
+				application);
 		for (String name : profiles) {
 			diff.addProfile(application, name, file.profiles().getOrDefault(name, Map.of()), config, (_) -> true);
 		}
@@ -84,18 +88,20 @@ public record DiffView(@Schema(description = "What differs") List<Line> changes,
 	}
 
 	DiffView withWarnings(List<String> messages) {
-		return new DiffView(this.changes, this.unchanged, this.lists, messages, this.format, this.application);
+		return new DiffView(this.changes, this.unchanged, this.lists, messages, this.format, this.profiles,
+				this.application);
 	}
 
-	DiffView withFormat(@Nullable FileFormat format) {
-		return new DiffView(this.changes, this.unchanged, this.lists, this.warnings, format, this.application);
+	DiffView withStructure(@Nullable FileFormat format, Set<String> profiles) {
+		return new DiffView(this.changes, this.unchanged, this.lists, this.warnings, format, List.copyOf(profiles),
+				this.application);
 	}
 
 	@Override
 	public DiffView maskedFor(SecretAccess access) {
 		return new DiffView(Line.maskAll(this.changes, this.application, access),
 				Line.maskAll(this.unchanged, this.application, access), this.lists, this.warnings, this.format,
-				this.application);
+				this.profiles, this.application);
 	}
 
 	/**

@@ -71,6 +71,7 @@ class StepController {
 			throws KeeperException, InterruptedException {
 		List<Edit> edits = body.toEdits(PropertyKey.requireValidApplication(application));
 		Author author = Author.of(request, body.reason());
+		edits.forEach(this.rules::requireNoSpaceInNewName);
 		this.rules.validate(edits);
 		return this.writer.write(edits, author);
 	}
@@ -94,7 +95,8 @@ class StepController {
 		return compareAndValidate(valid, (config) -> {
 			DiffView diff = DiffView.compare(valid, file, config);
 			requireNoProblems(valid, file, diff);
-			return diff.withWarnings(file.warnings(valid)).withFormat(checkProperties ? checked.format() : null);
+			DiffView warned = diff.withWarnings(file.warnings(valid));
+			return checkProperties ? warned.withStructure(checked.format(), file.foundProfiles()) : warned;
 		}, request);
 	}
 
@@ -214,6 +216,7 @@ class StepController {
 		for (DiffView.Line line : diff.changes()) {
 			try {
 				PropertyKey.createValidated(application, line.key());
+				this.rules.requireNoSpaceInNewName(line.toEdit(application));
 				validator.accept(line.toEdit(application));
 			}
 			catch (InvalidRequestException ex) {

@@ -41,8 +41,9 @@ public class ValueRules {
 
 	private static final Pattern BRACKETS = Pattern.compile("\\[(?:[^\\[\\]]|\\[[^\\[\\]]*+])*+]");
 
-	/** A space at either end of a part of a name, or the beginning of a value. */
-	private static final Pattern TYPO = Pattern.compile("\\p{Z}(?:[.\\[]|$)|[.:]\\p{Z}|=");
+	private static final Pattern SPACE = Pattern.compile("\\p{Z}");
+
+	private static final Pattern START_OF_VALUE = Pattern.compile("=|:\\p{Z}");
 
 	private final ConfigTree tree;
 
@@ -92,18 +93,35 @@ public class ValueRules {
 	}
 
 	/**
-	 * Rejects a new name that would look like another one, or that includes its value. A
-	 * step does not need this check, because a file has such a name only in quotes or
-	 * with escapes.
+	 * Rejects a new name that includes its value. A step does not need this check,
+	 * because a file has such a name only in quotes or with escapes.
 	 */
-	void requireNoTypo(PropertyKey key) {
-		boolean hasTypo = TYPO.matcher(BRACKETS.matcher(key.key()).replaceAll("[]")).find();
-		if (hasTypo && !this.tree.getProperties(key.application()).containsKey(key.key())) {
+	void requireNoValueInNewName(PropertyKey key) {
+		if (isNewNameWith(START_OF_VALUE, key)) {
 			throw new InvalidRequestException("key",
-					("The name '%s' has a stray space, or includes a value. Give only the name, such as ride.price. "
+					("The name '%s' includes a value. Give only the name, such as ride.price. "
 							+ "Write such a key of a map in brackets: labels[a=b].")
 						.formatted(key.key()));
 		}
+	}
+
+	/**
+	 * Rejects a new name with a space outside of brackets, where Spring Boot drops it. An
+	 * undo does not need this check, because it only brings back what was stored.
+	 */
+	void requireNoSpaceInNewName(Edit edit) {
+		if (edit.value() != null && isNewNameWith(SPACE, edit.key())) {
+			throw new InvalidRequestException("key",
+					("The name '%s' has a space. Remove it, or use a hyphen, as in ride.base-price. "
+							+ "Write a map key with a space in brackets: fares[New York].")
+						.formatted(edit.key().key()));
+		}
+	}
+
+	private boolean isNewNameWith(Pattern mistake, PropertyKey key) {
+		String outsideBrackets = BRACKETS.matcher(key.key()).replaceAll("[]");
+		return mistake.matcher(outsideBrackets).find()
+				&& !this.tree.getProperties(key.application()).containsKey(key.key());
 	}
 
 	private void validate(PropertyKey key, String value, PlaceholderCycles cycles) {

@@ -150,7 +150,7 @@ class ConfigStepTests extends AbstractServerTests {
 	}
 
 	@ParameterizedTest
-	@ValueSource(strings = { "cors[/**].origin", "cors.[/a/{id:[0-9]+}]", "fares.Köln", "fares.New York", "[404]" })
+	@ValueSource(strings = { "cors[/**].origin", "cors.[/a/{id:[0-9]+}]", "fares.Köln", "fares[New York]", "[404]" })
 	void aKeyThatSpringBootReadsIsImportedListedAndDeleted(String key) throws Exception {
 		String application = "keys" + key.hashCode();
 		assertThat(ApiClient.json(diff(application, "'" + key + "': x")).findValuesAsString("key"))
@@ -198,9 +198,9 @@ class ConfigStepTests extends AbstractServerTests {
 
 	@Test
 	void anEscapedFirstNameMeansPropertiesOnlyForTheEditor() throws Exception {
-		String text = "\ufeff# note\nm.a\\ b=x: y";
-		assertThat(ApiClient.json(editorDiff(text)).at("/changes/0/key").asString()).isEqualTo("m.a b");
-		assertThat(ApiClient.json(diff("twice", text)).at("/changes/0/key").asString()).isEqualTo("m.a\\ b=x");
+		String text = "\ufeff# note\nm.a\\:b=x: y";
+		assertThat(ApiClient.json(editorDiff(text)).at("/changes/0/key").asString()).isEqualTo("m.a:b");
+		assertThat(ApiClient.json(diff("twice", text)).at("/changes/0/key").asString()).isEqualTo("m.a\\:b=x");
 	}
 
 	@Test
@@ -235,7 +235,8 @@ class ConfigStepTests extends AbstractServerTests {
 	@CsvSource(delimiter = ';', textBlock = """
 			[{name: b, password: '******'}, {name: a, password: '******'}] ; 400
 			[{name: b, password: '******'}]                                ; 400
-			{'[1]': {name: b, password: '******'}}                         ; 400
+			{'[1]': {name: a, password: '******'}}                         ; 400
+			{'[1]': {name: b, password: '******'}}                         ; 200
 			[{name: a, password: '******'}, {name: c, password: '******'}] ; 200
 			[{name: b, password: two}, {name: a, password: one}]           ; 200
 			""")
@@ -296,7 +297,8 @@ class ConfigStepTests extends AbstractServerTests {
 			ride.z=3           | 400
 			ride.z: 3          | 400
 			labels[a=b ]       | 200
-			cities.New York    | 200
+			ride.base price    | 400
+			cities[New York]   | 200
 			hosts.db:5432      | 200
 			""")
 	void aNewNameHasNoStraySpaceAndNoValue(String key, int status) throws Exception {
@@ -305,11 +307,30 @@ class ConfigStepTests extends AbstractServerTests {
 	}
 
 	@Test
+	void neitherAStepNorAFileAddsANameWithASpace() throws Exception {
+		String changes = "{\"changes\":[{\"key\":\"ride.base price\",\"value\":\"1\"}]}";
+		for (HttpResponse<String> refused : List.of(this.api.send("POST", "/api/v1/config/spaced", changes),
+				diff("spaced", "ride:\n  base price: 1"))) {
+			Problems.assertProblem(refused, 400, "invalid-request");
+			assertThat(refused.body()).contains("'ride.base price' has a space");
+		}
+		assertThat(values("spaced")).isEmpty();
+	}
+
+	@Test
+	void theEditorLearnsOfAnEmptyDocument() throws Exception {
+		JsonNode diff = ApiClient.json(editorDiff("a: 1\n---\nspring.config.activate.on-profile: prod"));
+		assertThat(diff.get("profiles")).map(JsonNode::asString).containsExactly("prod");
+	}
+
+	@Test
 	void aStoredNameWithAStraySpaceCanBeChangedAndDeleted() throws Exception {
 		this.nodes.write("/config/stray/ride.price ", "1");
 		assertThat(values("stray")).hasSize(1);
 		String path = "/api/v1/config/stray/ride.price%20";
 		assertThat(this.api.send("PUT", path, ApiClient.body("value", "2")).statusCode()).isEqualTo(200);
+		assertThat(diff("stray", "ride.price\\ =3").statusCode()).isEqualTo(200);
+		step("stray", "{'key':'ride.price ','value':'3'}");
 		assertThat(this.api.send("DELETE", path).statusCode()).isEqualTo(204);
 	}
 

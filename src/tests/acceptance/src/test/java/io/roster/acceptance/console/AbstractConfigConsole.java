@@ -45,7 +45,7 @@ abstract class AbstractConfigConsole {
 		this.server = new CallScene(folder, Stream
 			.of(ApiKeys.properties(0, "ann", "operator", OPERATOR), ApiKeys.properties(1, "bob", "operator", COLLEAGUE),
 					ApiKeys.properties(2, "vic", "viewer", VIEWER), ApiKeys.properties(3, "tom", "viewer", TEAM),
-					Stream.of("roster.access.api-keys[3].applications=team-*"))
+					Stream.of("roster.access.api-keys[3].applications=team-*", "roster.installation.name=staging-eu"))
 			.flatMap((properties) -> properties)
 			.toArray(String[]::new));
 		this.chromium = new Chromium();

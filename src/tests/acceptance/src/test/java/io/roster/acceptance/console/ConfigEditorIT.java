@@ -62,7 +62,11 @@ class ConfigEditorIT extends AbstractConfigConsole {
 			assertThat(result).containsText("refused by 1 of 1");
 			assertThat(result.getByText("no zone")).isVisible();
 
-			post("fares/history/undo", COLLEAGUE, "{\"version\": \"%s\"}".formatted(version));
+			assertThat(result.getByLabel("Undo: ride.zones[0]")).isVisible();
+			console.main().locator("table.values").getByLabel("Undo: ride.zones[0]").click();
+			assertThat(console.dialog()).containsText("Undo step " + version);
+			console.dialog().getByLabel("Reason").fill("refused");
+			console.agree("Undo the step");
 			report("");
 			assertThat(console.row("old")).containsText("in use by 1 of 1");
 			assertThat(result).containsText("3 of its changes have been undone or replaced since.");
@@ -90,7 +94,7 @@ class ConfigEditorIT extends AbstractConfigConsole {
 		Map<String, String> values = new HashMap<>(Map.of("[a: b]", "first", "max-wait", "1", "maxWait", "2", "list",
 				"", "list[0]", "a", "list[7]", "b", "__proto__", "c", "constructor", "d"));
 		for (int i = 0; i < 300; i++) {
-			values.put("k" + i + ".x" + join(random, KEY_PARTS).replace(".", ".y"), join(random, VALUE_PARTS));
+			values.put("k" + i + "[x" + join(random, KEY_PARTS) + "]", join(random, VALUE_PARTS));
 		}
 		write("source", values);
 		try (ConsolePage console = edit("source")) {
@@ -417,6 +421,93 @@ class ConfigEditorIT extends AbstractConfigConsole {
 			assertThat(console.dialog().getByRole(AriaRole.LISTITEM)).hasCount(1);
 			confirm(console);
 			assertThat(values("large")).hasSize(1500).containsEntry("rules.rule-0", "value of rule 0. More.");
+		}
+	}
+
+	@Test
+	void aColleaguesChangesOfAProfileStayOrAreShown() {
+		write("tariffs,prod", Map.of("mine", "1", "theirs", "1", "both", "1", "gone", "1"));
+		try (ConsolePage console = open("config/tariffs", OPERATOR)) {
+			console.page()
+				.waitForResponse("**/config/tariffs%2Cprod", () -> console.main().locator("#editor-open").click());
+			write("tariffs,prod", Map.of("theirs", "bob", "both", "bob", "new", "bob"));
+			send("tariffs,prod", List.of(Map.of("key", "gone", "delete", true)));
+			review(console, "spring.config.activate.on-profile: prod\nmine: 2\ntheirs: 1\nboth: 2\ngone: 1");
+			assertThat(console.dialog().locator(".conflict li")).containsText("Written by bob");
+			assertThat(console.dialog()).containsText("stay: gone (profile prod), theirs (profile prod), new (");
+			confirm(console);
+			assertThat(values("tariffs,prod"))
+				.isEqualTo(Map.of("mine", "2", "theirs", "bob", "both", "2", "new", "bob"));
+		}
+	}
+
+	@Test
+	void aPastedPasswordConflictsWithARotation() {
+		write("rotated", Map.of("db.password", "sesame", "db.user", "ann", "size", "1"));
+		try (ConsolePage console = edit("rotated")) {
+			write("rotated", Map.of("db.password", "fresh", "size", "2"));
+			assertThat(text(console)).hasValue("db.password=******\ndb.user=ann\nsize=2\n");
+			review(console, "db.password: sesame\ndb.user: sesame\nsize: 2");
+			assertThat(console.dialog().locator(".conflict li")).containsText("db.password");
+			assertThat(console.dialog().locator(".conflict li")).not().containsText("sesame");
+			assertThat(console.dialog().locator(".changed .plus")).containsText("sesame");
+		}
+	}
+
+	@Test
+	void aDocumentReplacesItsProfileAndOtherProfilesStay() {
+		for (String profile : List.of("dev", "prod", "test")) {
+			write("zones," + profile, Map.of("a", "1", "b", "1"));
+		}
+		try (ConsolePage console = edit("zones")) {
+			review(console,
+					"spring.config.activate.on-profile: prod\na: 1\n---\n" + "spring.config.activate.on-profile: test");
+			assertThat(console.dialog()).containsText("no document for the profile dev, so its values stay.");
+			assertThat(console.dialog()).containsText("This deletes most values of zones,test: 2 of 2.");
+			confirm(console);
+			assertThat(values("zones,prod")).isEqualTo(Map.of("a", "1"));
+			assertThat(values("zones,test")).isEmpty();
+			assertThat(values("zones,dev")).hasSize(2);
+		}
+	}
+
+	@Test
+	void aTeamAddsItsFirstValueFromThePageOfAnotherApplication() {
+		write("neighbour", Map.of("a", "1"));
+		try (ConsolePage console = open("config/neighbour", TEAM)) {
+			console.button("New application").click();
+			console.dialog().getByLabel("Application").fill("team-orders");
+			console.agree("Edit as text");
+			review(console, "a=2");
+			confirm(console);
+			assertThat(values("team-orders")).isEqualTo(Map.of("a", "2"));
+		}
+	}
+
+	@Test
+	void passwordsMoveWithTheirElementsWhenAGapIsClosed() {
+		write("users", Map.of("u[0].name", "a", "u[0].password", "of-a", "u[1].name", "b", "u[1].password", "of-b",
+				"u[2].name", "c", "u[2].password", "of-c"));
+		try (ConsolePage console = edit("users")) {
+			review(console, text(console).inputValue().replaceAll("u\\[0].*\n", ""));
+			console.press(console.dialog(), "Close the gap");
+			assertThat(console.dialog()).containsText("The elements are renumbered.");
+			assertThat(console.dialog()).not().containsText("of-b");
+			confirm(console);
+			assertThat(values("users")).isEqualTo(
+					Map.of("u[0].name", "b", "u[0].password", "of-b", "u[1].name", "c", "u[1].password", "of-c"));
+		}
+	}
+
+	@Test
+	void theSignInFormAndADialogNameTheInstallation() {
+		try (ConsolePage console = ConsolePage.open(this.chromium.browser(), this.server.uri(""))) {
+			console.go("config/named");
+			assertThat(console.page().locator(".sign-in .installation")).hasText("staging-eu");
+			console.signIn(OPERATOR);
+			console.button("Add property").click();
+			assertThat(console.dialog().locator(".installation")).hasText("staging-eu");
+			assertThat(console.findings()).isEmpty();
 		}
 	}
 
