@@ -103,7 +103,7 @@ abstract class ConfigFileCommands extends AbstractCommands {
 
 	@Test
 	void anAmbiguousNameIsRefusedUntilTheFolderDeclaresIt(@TempDir Path files) throws Exception {
-		for (String name : List.of("fleet", "fleet-api", "fleet-us", "tolls-staging", "tolls-prod")) {
+		for (String name : List.of("fleet", "fleet-api", "fleet-us", "levies-staging", "levies-prod")) {
 			Files.writeString(files.resolve(name + ".yml"), "file: " + name);
 		}
 		for (String mode : List.of("--check", "--dry-run", "--force")) {
@@ -115,17 +115,17 @@ abstract class ConfigFileCommands extends AbstractCommands {
 		Files.writeString(files.resolve(".application-names"), "fleet-api\n");
 		Files.writeString(files.resolve("fleet-us.yml"), "spring.config.activate.on-profile: us\nfile: fleet-us");
 		apply(0, files, "--profiles", "staging");
-		assertThat(this.client.getChildren().forPath("/config")).filteredOn((name) -> name.matches("(fleet|tolls).*"))
-			.containsExactlyInAnyOrder("fleet", "fleet-api", "tolls,staging");
+		assertThat(this.client.getChildren().forPath("/config")).filteredOn((name) -> name.matches("(fleet|levies).*"))
+			.containsExactlyInAnyOrder("fleet", "fleet-api", "levies,staging");
 	}
 
 	@Test
 	void aFirstImportIsRefusedIfConfigServerWouldChooseAnotherValue(@TempDir Path files) throws Exception {
 		Files.writeString(files.resolve("application.yml"), "spring.config.activate.on-profile: docker\nport: 1");
-		Files.writeString(files.resolve("ferry.yml"), "port: 2");
-		assertThat(apply(1, files)).contains("port of ferry with the profile docker", "in ferry-docker.yml");
-		assertThat(this.client.checkExists().forPath("/config/ferry")).isNull();
-		Files.writeString(files.resolve("ferry-docker.yml"), "port: 2");
+		Files.writeString(files.resolve("barge.yml"), "port: 2");
+		assertThat(apply(1, files)).contains("port of barge with the profile docker", "in barge-docker.yml");
+		assertThat(this.client.checkExists().forPath("/config/barge")).isNull();
+		Files.writeString(files.resolve("barge-docker.yml"), "port: 2");
 		assertThat(apply(0, files, "--dry-run", "--force")).doesNotContain("Config Server prefers");
 	}
 
