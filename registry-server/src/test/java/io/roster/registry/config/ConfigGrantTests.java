@@ -118,7 +118,8 @@ class ConfigGrantTests {
 			if (send(call, body, this.viewer.value()).statusCode() == 403) {
 				// The lock service checks the grant for a task, and this server has none.
 				boolean actsOnTask = route.contains("/lock-service/tasks/");
-				assertThat(send(call, body, this.pipeline.value()).statusCode() == 403).as(route).isEqualTo(!actsOnTask);
+				assertThat(send(call, body, this.pipeline.value()).statusCode() == 403).as(route)
+					.isEqualTo(!actsOnTask);
 				refused.add(route);
 			}
 		}
