@@ -85,10 +85,7 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 	public Integer call() {
 		ConfigRepository repository = new ConfigRepository(this.folders, this.excluded, this.names,
 				Objects.requireNonNullElse(this.profiles.names(), List.of()), this.reader);
-		if (!repository.ambiguities().isEmpty()) {
-			repository.ambiguities().forEach(terminal()::printError);
-			throw new Failure(Failure.REFUSED, "nothing was changed, because these file names are ambiguous");
-		}
+		refuseIfAny(repository.ambiguities());
 		printFiles(repository);
 		Api api = createApi();
 		Comparisons comparisons = new Comparisons(api, this.profiles.names());
@@ -98,7 +95,12 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		diffs.forEach((diff) -> diff.print(terminal(), null));
 		repository.warnings().forEach(terminal()::printError);
 		diffs.forEach((diff) -> diff.printWarnings(terminal()));
-		warnOfApplicationsWithoutFiles(api, repository);
+		List<String> withoutFiles = findApplicationsWithoutFiles(api, repository);
+		refuseIfAny(repository.ambiguitiesWith(withoutFiles));
+		if (!withoutFiles.isEmpty()) {
+			terminal().printError("these applications have no file, and keep their stored values: "
+					+ Names.abbreviated(withoutFiles));
+		}
 		if (!this.force && diffs.stream().noneMatch(ConfigDiff::hasValues)) {
 			throw new Failure(Failure.REFUSED, "the files have no properties. If that is intended, add --force");
 		}
@@ -115,6 +117,13 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		}
 		write(api, diffs, comparisons);
 		return awaitUse(api, diffs);
+	}
+
+	private void refuseIfAny(List<String> ambiguities) {
+		if (!ambiguities.isEmpty()) {
+			ambiguities.forEach(terminal()::printError);
+			throw new Failure(Failure.REFUSED, "nothing was changed, because these file names are ambiguous");
+		}
 	}
 
 	private void printFiles(ConfigRepository repository) {
@@ -167,18 +176,14 @@ final class ConfigApplyCommand extends Subcommand implements Callable<Integer> {
 		return texts;
 	}
 
-	private void warnOfApplicationsWithoutFiles(Api api, ConfigRepository repository) {
+	private static List<String> findApplicationsWithoutFiles(Api api, ConfigRepository repository) {
 		List<String> withFiles = repository.applications();
-		List<String> others = ValueUsage.objects(api.get("/config"), "applications")
+		return ValueUsage.objects(api.get("/config"), "applications")
 			.stream()
 			.map((stored) -> stored.getString("name").split(",", 2)[0])
 			.distinct()
 			.filter((name) -> !withFiles.contains(name))
 			.toList();
-		if (!others.isEmpty()) {
-			terminal().printError(
-					"these applications have no file, and keep their stored values: " + Names.abbreviated(others));
-		}
 	}
 
 	private int reportDrift(List<ConfigDiff> diffs) {

@@ -42,6 +42,9 @@ public final class ConfigRepository {
 
 	private final List<String> ambiguities = new ArrayList<>();
 
+	/** The applications that have a base file, or are declared. */
+	private final Set<String> certainApplications = new HashSet<>(Set.of(SHARED));
+
 	private final List<String> skippedFolders = new ArrayList<>();
 
 	private final List<String> skippedFiles = new ArrayList<>();
@@ -77,6 +80,8 @@ public final class ConfigRepository {
 				throw missingFile("%s has '%s', but no file has this name".formatted(origin, name));
 			}
 		});
+		this.certainApplications.addAll(stems);
+		this.certainApplications.addAll(origins.keySet());
 		for (Path file : files) {
 			rule.ambiguityOf(stem(file))
 				.ifPresentOrElse((ambiguity) -> this.ambiguities.addAll(explain(file, ambiguity)),
@@ -250,6 +255,21 @@ public final class ConfigRepository {
 
 	public List<Entry> entries() {
 		return List.copyOf(this.entries);
+	}
+
+	/**
+	 * Returns how to declare each file that is read as a profile of an application
+	 * without a base file, although its whole name is an application with stored values.
+	 */
+	List<String> ambiguitiesWith(Collection<String> storedApplications) {
+		return this.entries.stream()
+			.filter((entry) -> !this.certainApplications.contains(entry.application()))
+			.filter((entry) -> storedApplications.contains(stem(entry.file())))
+			.map((entry) -> ("%1$s: the application %2$s has stored values. If this file is for that application, "
+					+ "add the line '%2$s' to %3$s. If %4$s is a profile of %5$s, add the line '%5$s' instead")
+				.formatted(entry.name(), stem(entry.file()), entry.file().resolveSibling(APPLICATION_NAMES),
+						entry.profile(), entry.application()))
+			.toList();
 	}
 
 	/**

@@ -120,6 +120,21 @@ abstract class ConfigFileCommands extends AbstractCommands {
 	}
 
 	@Test
+	void aStoredApplicationDoesNotSilentlyBecomeAProfile(@TempDir Path files) throws Exception {
+		Files.writeString(files.resolve("postcard-worker.yml"), "threads: 1");
+		apply(0, files);
+		Files.writeString(files.resolve("postcard-worker.yml"), "threads: 2");
+		Files.writeString(files.resolve("stamps.yml"), "spring.config.activate.on-profile: worker\nweb: false");
+		assertThat(apply(1, files)).contains("the application postcard-worker has stored values", "are ambiguous");
+
+		Files.writeString(files.resolve(".application-names"), "postcard\n");
+		assertThat(apply(0, files, "--dry-run")).contains("postcard,worker:");
+		Files.writeString(files.resolve(".application-names"), "postcard-worker\n");
+		apply(0, files);
+		assertThat(this.client.getData().forPath("/config/postcard-worker/threads")).asString().isEqualTo("2");
+	}
+
+	@Test
 	void aFirstImportIsRefusedIfConfigServerWouldChooseAnotherValue(@TempDir Path files) throws Exception {
 		Files.writeString(files.resolve("application.yml"), "spring.config.activate.on-profile: docker\nport: 1");
 		Files.writeString(files.resolve("barge.yml"), "port: 2");
