@@ -298,7 +298,7 @@ function describeSeries(findings) {
   const toLine = (item, index) => ({
     kind: [kind, level, index].join(' '),
     tone: TONES[level],
-    text: t(key) === key ? item.text : t(key, item),
+    text: t(key) === key ? item.english : t(key, item),
     href: item.href,
     manualPage,
   });
@@ -334,7 +334,7 @@ function toItem({ kind, level, subject, arguments: given, text, detail }) {
     span: formatDuration(given.spanMs ?? 0),
     href: view && link(view, subject ? [subject] : []),
   };
-  return { ...item, ...values?.(item, level) };
+  return { ...item, english: item.text, ...values?.(item, level) };
 }
 
 /** Replaces the findings about the instances of a host that is taken out with one finding. */

@@ -1,4 +1,5 @@
-// Words the server's findings about services that are down or partly down.
+// Translates the server's findings about services that are down or partly down. The English
+// sentences are the server's.
 
 import { addMessages, formatTime, t } from '../i18n.js';
 import { translateFailure } from '../services/reasons.js';
@@ -6,25 +7,7 @@ import '../shared/service-messages.js';
 
 addMessages({
   en: {
-    'attention.down': '{name}: {text}',
-    'attention.down.many': '{count} more services have no instance up:',
-    'attention.degraded': '{name}: {text}',
-    'attention.degraded.many': '{count} more services are partly down:',
-    'attention.reduced': '{name}: {text}',
-    'attention.reduced.many': '{count} services lack a few instances:',
-    'finding.none': 'no instance is up.',
-    'finding.down': '0 of {registered} {registered|instance|instances} up.',
-    'finding.down.why': '0 of {registered} {registered|instance|instances} up. {count} {reason}.',
-    'finding.lost': '0 up since {at}. The service has lost its last instance ({detail}).',
-    'finding.part': '{failed} of {all} {all|instance|instances} {reason}.',
-    'finding.mixed': '{failed} of {all} instances are down or have died; {count} {reason}.',
     'finding.share': '{failed} of {all}',
-    'finding.detail': '{reason} ({detail})',
-    'finding.CHECK_FAILED': '{count|fails its|fail their} health check',
-    'finding.OWN_STATUS': '{count|reports itself|report themselves} as down',
-    'finding.DIED': '{count|has|have} died',
-    'finding.LEFT': '{count} of {all} {all|instance|instances} {count|has|have} stopped or died.',
-    'finding.REPLACED': '{count} replaced {count|instance is|instances are} still registered.',
   },
   zh: {
     'attention.down': '{name}：{text}',

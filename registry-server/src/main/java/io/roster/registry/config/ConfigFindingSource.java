@@ -5,8 +5,8 @@ import java.util.Objects;
 import io.roster.registry.config.usage.MissedValuesView;
 import io.roster.registry.config.usage.Reports;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import io.roster.registry.shared.problem.Problem;
@@ -52,7 +52,7 @@ class ConfigFindingSource implements FindingSource {
 				refused.deleted() ? "the deletion of " : "", refused.key(),
 				Sentences.count(refused.instances(), "instance"),
 				Objects.requireNonNullElse(refused.reason(), "no reason given"));
-		return Finding.of("refused", Level.WARNING, refused.application(), text)
+		return Finding.of(Kind.REFUSED, refused.application(), text)
 			.with("key", refused.key())
 			.with("deleted", refused.deleted())
 			.with("instances", refused.instances())
@@ -66,7 +66,7 @@ class ConfigFindingSource implements FindingSource {
 		String text = "%s: %s started without stored values. Restart %s.".formatted(application.name(),
 				(count == 1) ? "1 instance has" : count + " instances have",
 				application.instances().isEmpty() ? pronoun : Sentences.names(application.instances(), count));
-		return Finding.of("missed", Level.WARNING, application.name(), text)
+		return Finding.of(Kind.MISSED, application.name(), text)
 			.withDetail("Other values may still be in use for %s."
 				.formatted(Sentences.names(application.keys(), application.keyCount())))
 			.with("application", application);

@@ -14,6 +14,7 @@ import io.roster.registry.access.acl.AclProperties;
 import io.roster.registry.access.acl.NeighbourSearch;
 import io.roster.registry.shared.Deadline;
 import io.roster.registry.shared.ZnodeRoots;
+import io.roster.registry.shared.findings.Level;
 import lombok.extern.slf4j.Slf4j;
 
 import org.springframework.beans.factory.ObjectProvider;
@@ -69,7 +70,7 @@ class AccessReview {
 		List<Finding> znodeFindings = this.znodes.findings(Deadline.after(READ_TIMEOUT));
 		return Stream.of(this.http.findings(), this.zooKeeper.findings(), znodeFindings)
 			.flatMap(List::stream)
-			.sorted(Comparator.comparing((finding) -> !finding.severity().equals(Finding.WARNING)))
+			.sorted(Comparator.comparing(Finding::level))
 			.toList();
 	}
 
@@ -90,7 +91,7 @@ class AccessReview {
 
 	private void logOnce(List<Finding> findings) {
 		for (Finding finding : findings) {
-			if (finding.severity().equals(Finding.WARNING) && this.logged.add(finding)) {
+			if (finding.level() == Level.WARNING && this.logged.add(finding)) {
 				log.warn("Open access: {} {}", finding.detail(), finding.action());
 			}
 		}

@@ -2,6 +2,9 @@ package io.roster.registry.access.review;
 
 import java.util.List;
 
+import com.fasterxml.jackson.annotation.JsonIgnore;
+import com.fasterxml.jackson.annotation.JsonProperty;
+import io.roster.registry.shared.findings.Level;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
@@ -9,21 +12,23 @@ import io.swagger.v3.oas.annotations.media.Schema;
  */
 @Schema(name = "AccessFinding", description = "What is open, to whom, and what closes it.")
 record Finding(@Schema(description = "The kind, for programs", example = "root-open") String code,
-		@Schema(description = "A warning if strangers or other teams can get in from the network", allowableValues = {
-				Finding.WARNING, Finding.NOTE }) String severity,
+		@JsonIgnore Level level,
 		@Schema(description = "What is open, and to whom", example = "The znode / is open.") String detail,
-		@Schema(description = "What closes it", example = "Set roster.zookeeper.own-ensemble=true.") String action){
-
-	static final String WARNING = "warning";
-
-	static final String NOTE = "note";
+		@Schema(description = "What closes it", example = "Set roster.zookeeper.own-ensemble=true.") String action) {
 
 	static Finding warning(String code, String detail, String action) {
-		return new Finding(code, WARNING, detail, action);
+		return new Finding(code, Level.WARNING, detail, action);
 	}
 
 	static Finding note(String code, String detail, String action) {
-		return new Finding(code, NOTE, detail, action);
+		return new Finding(code, Level.NOTICE, detail, action);
+	}
+
+	@JsonProperty
+	@Schema(description = "A warning if strangers or other teams can get in from the network",
+			allowableValues = { "warning", "note" })
+	String severity() {
+		return (this.level == Level.WARNING) ? "warning" : "note";
 	}
 
 	/**

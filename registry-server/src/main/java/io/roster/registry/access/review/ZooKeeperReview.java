@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import io.roster.coordination.Coordination;
 import io.roster.coordination.DigestCredentials;
 import io.roster.registry.access.acl.AclProperties;
+import io.roster.registry.shared.findings.Level;
 
 import org.springframework.boot.context.properties.bind.Bindable;
 import org.springframework.boot.context.properties.bind.Binder;
@@ -47,8 +48,8 @@ record ZooKeeperReview(Coordination coordination, AclProperties acl, SslBundles 
 	List<Finding> findings() {
 		List<Finding> found = new ArrayList<>();
 		if (!this.coordination.access().closed()) {
-			String severity = isOnNetwork() ? Finding.WARNING : Finding.NOTE;
-			found.add(new Finding("zookeeper-open", severity,
+			Level level = isOnNetwork() ? Level.WARNING : Level.NOTICE;
+			found.add(new Finding("zookeeper-open", level,
 					"Everybody who reaches ZooKeeper can read and change all znodes.",
 					"Set roster.zookeeper.username and roster.zookeeper.password (Helm: ensembleAccess.enabled). "
 							+ "See 'Close an open installation' in 'Secure Roster'."));

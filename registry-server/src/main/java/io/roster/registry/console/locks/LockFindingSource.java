@@ -13,8 +13,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import lombok.RequiredArgsConstructor;
@@ -49,6 +49,11 @@ class LockFindingSource implements FindingSource {
 	}
 
 	@Override
+	public String topic() {
+		return "Locks";
+	}
+
+	@Override
 	public void inspect(PartReport report, @Nullable String authorization) {
 		try {
 			JsonNode locks = readCurrent(LocksWatch.LOCKS_PATH, authorization);
@@ -58,7 +63,6 @@ class LockFindingSource implements FindingSource {
 			addTasks(report, locks, authorization);
 		}
 		catch (LockServiceException ex) {
-			report.summarize("Locks", "unknown");
 			report.addUnread(toFinding(ex).with("reason", ex.getMessage()));
 		}
 	}
@@ -66,10 +70,9 @@ class LockFindingSource implements FindingSource {
 	private static Finding toFinding(LockServiceException failure) {
 		String text = "The lock service does not work: " + failure.getMessage();
 		if (failure.kind() == LocksView.FailureKind.NONE) {
-			return Finding.of("no-lock-service", Level.WARNING, "", text + " Set it to the URL of the lock service.");
+			return Finding.of(Kind.NO_LOCK_SERVICE, "", text + " Set it to the URL of the lock service.");
 		}
-		return failure.isGone() ? Finding.of("locks-gone", Level.CRITICAL, "", text)
-				: Finding.of("nolocks", Level.WARNING, "", text);
+		return failure.isGone() ? Finding.of(Kind.LOCKS_GONE, "", text) : Finding.of(Kind.NOLOCKS, "", text);
 	}
 
 	private JsonNode readCurrent(String path, @Nullable String authorization) {
@@ -89,7 +92,7 @@ class LockFindingSource implements FindingSource {
 			deadlocked.addAll(locks);
 			String text = "Deadlock: %s wait for each other. The locks: %s.".formatted(String.join(", ", owners),
 					displayName(String.join(", ", locks)));
-			report.add(Finding.of("deadlock", Level.CRITICAL, String.join(", ", owners), text)
+			report.add(Finding.of(Kind.DEADLOCK, String.join(", ", owners), text)
 				.with("owners", owners)
 				.with("locks", locks));
 		}
@@ -119,7 +122,7 @@ class LockFindingSource implements FindingSource {
 				? "%s holds the lock %s. Others have waited for it for %s.".formatted(owner,
 						displayName(names.getFirst()), longest)
 				: "%s holds %d locks that others wait for, the longest for %s.".formatted(owner, names.size(), longest);
-		return Finding.of("wait", Level.WARNING, holder, text).with("locks", names).with("spanMs", longestMs);
+		return Finding.of(Kind.WAIT, holder, text).with("locks", names).with("spanMs", longestMs);
 	}
 
 	private static void summarize(PartReport report, JsonNode list) {
@@ -144,8 +147,8 @@ class LockFindingSource implements FindingSource {
 			return this.client.readIfPresent("/tasks?reported=true", authorization).path("tasks");
 		}
 		catch (LockServiceException ex) {
-			report.addUnread(Finding.of("unread", Level.WARNING, "",
-					"Whether scheduled tasks have failed is unknown: " + ex.getMessage()));
+			report.addUnread(
+					Finding.of(Kind.UNREAD, "", "Whether scheduled tasks have failed is unknown: " + ex.getMessage()));
 			return MissingNode.getInstance();
 		}
 	}

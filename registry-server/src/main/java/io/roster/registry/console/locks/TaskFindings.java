@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.time.Instant;
 
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -42,11 +42,11 @@ final class TaskFindings {
 			report.add(miss(task, task.path("missed")));
 		}
 		else if (task.path("overdue").asBoolean(false)) {
-			report.add(finding("task-overdue", Level.NOTICE, task, time(task, "nextDue"),
+			report.add(finding(Kind.TASK_OVERDUE, task, time(task, "nextDue"),
 					"was due at %s, and no instance has started it."));
 		}
 		else if (hasOverrun(task, now)) {
-			report.add(finding("task-long", Level.NOTICE, task, time(task, "runningSince"),
+			report.add(finding(Kind.TASK_LONG, task, time(task, "runningSince"),
 					"has been running since %s, and its next due time has passed."));
 		}
 	}
@@ -54,7 +54,7 @@ final class TaskFindings {
 	private static Finding pause(JsonNode task, JsonNode pause) {
 		String by = pause.path("by").asString("anonymous");
 		String reason = pause.path("reason").asString("");
-		return finding("task-paused", Level.NOTICE, task, time(pause, "at"), "has been paused since %s.").with("by", by)
+		return finding(Kind.TASK_PAUSED, task, time(pause, "at"), "has been paused since %s.").with("by", by)
 			.with("reason", reason)
 			.withDetail("Paused by %s: %s".formatted(by, reason));
 	}
@@ -74,7 +74,7 @@ final class TaskFindings {
 		if (reason.equals("MAX_HOLD") || reason.equals("REVOKED")) {
 			detail += " The method was not interrupted, so its work may continue without the lock.";
 		}
-		return finding("task-failed", Level.WARNING, task, time(run, "start"), predicate).with("lost", isLost)
+		return finding(Kind.TASK_FAILED, task, time(run, "start"), predicate).with("lost", isLost)
 			.with("reason", run.path("reason").asString(null))
 			.with("instance", instance)
 			.with("exception", exception)
@@ -87,7 +87,7 @@ final class TaskFindings {
 		Finding finding = switch (cause) {
 			case "HANGING" -> hang(task);
 			case "SKIPPED" -> skip(task, since);
-			default -> finding("task-missed", Level.WARNING, task, since, "has had no successful run since %s.")
+			default -> finding(Kind.TASK_MISSED, task, since, "has had no successful run since %s.")
 				.withDetail("No instance has started it. Another task may be blocking the scheduler's thread.");
 		};
 		return finding.with("cause", cause);
@@ -100,7 +100,7 @@ final class TaskFindings {
 		String instance = isRunning ? instanceOf(lastRun) : processOf(lastRun.path("holder"));
 		String place = (instance != null) ? "It runs on " + instance + ". " : "";
 		String remedy = "If it hangs, free its lock: roster tasks stop " + task.path("id").asString();
-		return finding("task-missed", Level.WARNING, task, time(task, "runningSince"),
+		return finding(Kind.TASK_MISSED, task, time(task, "runningSince"),
 				"has been running since %s, and is blocking its later runs.")
 			.with("instance", instance)
 			.withDetail(place + remedy);
@@ -116,7 +116,7 @@ final class TaskFindings {
 			case "STOPPED" -> ": the task was cancelled, or the application stopped";
 			default -> "";
 		};
-		return finding("task-missed", Level.WARNING, task, since, "has had no successful run since %s.")
+		return finding(Kind.TASK_MISSED, task, since, "has had no successful run since %s.")
 			.with("reason", why.isEmpty() ? null : reason)
 			.with("holder", holder)
 			.withDetail("It was skipped" + why + ".");
@@ -151,12 +151,12 @@ final class TaskFindings {
 	 * Creates a finding about a task.
 	 * @param predicate the end of the sentence, with {@code %s} for the time
 	 */
-	private static Finding finding(String kind, Level level, JsonNode task, @Nullable Instant since, String predicate) {
+	private static Finding finding(Kind kind, JsonNode task, @Nullable Instant since, String predicate) {
 		String name = task.path("name").asString();
 		String application = task.path("application").asString(null);
 		String title = (application != null) ? name + " of " + application : name;
 		String text = "The task " + title + " " + predicate.formatted((since != null) ? since : "an unknown time");
-		return Finding.of(kind, level, name, text)
+		return Finding.of(kind, name, text)
 			.with("id", task.path("id").asString())
 			.with("application", application)
 			.with("since", since);

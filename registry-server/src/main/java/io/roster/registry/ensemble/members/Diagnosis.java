@@ -58,7 +58,7 @@ record Diagnosis(EnsembleStatus status, boolean listsAllVoters, Map<Integer, Mem
 		if (this.status.voters() == 0) {
 			findings.add(FindingType.VOTERS_UNKNOWN.toFinding(Map.of()));
 		}
-		findings.sort(Comparator.comparing(FindingType.Severity::of));
+		findings.sort(Comparator.comparing(EnsembleFinding::level));
 		return new EnsembleView(quorum, views, findings);
 	}
 

@@ -1,11 +1,10 @@
 package io.roster.registry.ensemble.members;
 
 import java.time.Duration;
-import java.util.Locale;
 
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -42,9 +41,12 @@ class EnsembleFindingSource implements FindingSource {
 	public void inspect(PartReport report, @Nullable String authorization) {
 		EnsembleView view = this.monitor.view();
 		for (EnsembleFinding found : view.findings()) {
-			Level level = Level.valueOf(found.severity().toUpperCase(Locale.ROOT));
+			if (found.code().equals(FindingType.CHROOT_MISSING.code())) {
+				report.explain(Kind.NOLOCKS);
+			}
 			report.add(Finding
-				.of("ensemble", level, found.values().getOrDefault("member", ""), found.detail() + " " + found.action())
+				.of(Kind.ENSEMBLE, found.level(), found.values().getOrDefault("member", ""),
+						found.detail() + " " + found.action())
 				.with("code", found.code())
 				.with("detail", found.detail())
 				.with("action", found.action())
@@ -54,7 +56,7 @@ class EnsembleFindingSource implements FindingSource {
 		if (voters > 0 && voters % 2 == 0) {
 			String text = "ZooKeeper has %d voting members, but survives no more failures than with %d. "
 				.formatted(voters, voters - 1) + "Use an odd number of members.";
-			report.add(Finding.of("even", Level.NOTICE, "", text).with("count", voters).with("fewer", voters - 1));
+			report.add(Finding.of(Kind.EVEN, "", text).with("count", voters).with("fewer", voters - 1));
 		}
 	}
 

@@ -68,7 +68,7 @@ class Inspection {
 			findings.add(FindingType.DATA_DIFFERS.toFinding(Map.of()));
 		}
 		findings.addAll(view.findings());
-		findings.sort(Comparator.comparing(FindingType.Severity::of));
+		findings.sort(Comparator.comparing(EnsembleFinding::level));
 		return new EnsembleView(view.quorum(), view.members(), findings);
 	}
 

@@ -6,8 +6,9 @@ import java.util.List;
 
 import io.roster.http.limit.LimitUsage;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
+import io.roster.registry.shared.findings.Level;
 import io.roster.registry.shared.findings.PartReport;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +43,7 @@ class LimitFindingSource implements FindingSource {
 		LimitsController.LimitsView view = this.limits.read(authorization);
 		for (LimitUsage usage : view.usage()) {
 			String text = usage.text() + " See 'Capacity' in the manual.";
-			report.add(Finding.of("limit", Level.WARNING, usage.limit(), text).with("usage", usage));
+			report.add(Finding.of(Kind.LIMIT, usage.limit(), text).with("usage", usage));
 		}
 		addUnknown(report, view.unknown());
 	}
@@ -55,7 +56,7 @@ class LimitFindingSource implements FindingSource {
 		List<String> unread = parts.stream().filter((part) -> part.endsWith(LimitsController.NOT_READ)).toList();
 		if (!unread.isEmpty()) {
 			String text = "%s is unknown: %s.".formatted(QUESTION, String.join(", ", unread));
-			report.add(Finding.of("unread", Level.NOTICE, "", text));
+			report.add(Finding.of(Kind.UNREAD, Level.NOTICE, "", text));
 		}
 	}
 

@@ -8,8 +8,9 @@ import java.util.Objects;
 
 import io.roster.discovery.lane.Lanes;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
+import io.roster.registry.shared.findings.Level;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import lombok.RequiredArgsConstructor;
@@ -42,7 +43,7 @@ class CallFindingSource implements FindingSource {
 		CallsView view = this.calls.getView(null);
 		if (view.stale()) {
 			report.summarize("Calls", "unknown (ZooKeeper does not answer the server)");
-			report.addUnread(Finding.of("unread", Level.NOTICE, "", question() + " is unknown."));
+			report.addUnread(Finding.of(Kind.UNREAD, Level.NOTICE, "", question() + " is unknown."));
 			return;
 		}
 		report.summarize("Calls", summarize(view));
@@ -51,9 +52,9 @@ class CallFindingSource implements FindingSource {
 			.stream()
 			.filter((each) -> isNormal(each.application()))
 			.forEach((each) -> report.add(toFinding(each)));
-		addCalls(report, view, CallsView.State.FAILING, "failing",
+		addCalls(report, view, CallsView.State.FAILING, Kind.FAILING,
 				"Requests to %s fail at an instance that cannot be ejected.");
-		addCalls(report, view, CallsView.State.NO_INSTANCE, "missing", "\"%s\" is called, but has no instance.");
+		addCalls(report, view, CallsView.State.NO_INSTANCE, Kind.MISSING, "\"%s\" is called, but has no instance.");
 		view.ejections()
 			.stream()
 			.filter((each) -> isNormal(each.service()))
@@ -74,7 +75,7 @@ class CallFindingSource implements FindingSource {
 	private static Finding toFinding(CallsView.FailureView failure) {
 		String text = "About %d%% of the requests to %s fail: %s since %s.".formatted(failure.failedPercent(),
 				failure.service(), describeReason(failure.reason()), failure.since());
-		return Finding.of("failure", Level.CRITICAL, failure.service(), text)
+		return Finding.of(Kind.FAILURE, failure.service(), text)
 			.withDetail("Affected callers: %s.".formatted(describeApplications(failure.applications())))
 			.with("report", failure)
 			.with("since", failure.since());
@@ -84,8 +85,8 @@ class CallFindingSource implements FindingSource {
 		String text = "%s %s %s: %s since %s.".formatted(ejection.service(), ejection.address(),
 				ejection.sick() ? "is UP, but fails" : "has failed", describeReason(ejection.reason()),
 				ejection.since());
-		Finding finding = ejection.sick() ? Finding.of("sick", Level.WARNING, ejection.service(), text)
-				: Finding.of("ejected", Level.NOTICE, ejection.service(), text);
+		Finding finding = ejection.sick() ? Finding.of(Kind.SICK, ejection.service(), text)
+				: Finding.of(Kind.EJECTED, ejection.service(), text);
 		return finding
 			.withDetail("Ejected by %d of %s: %s.".formatted(ejection.ejectedBy(),
 					Sentences.count(ejection.callers(), "caller"), describeApplications(ejection.applications())))
@@ -96,13 +97,13 @@ class CallFindingSource implements FindingSource {
 	private static Finding toFinding(CallsView.CutOffView cutOff) {
 		String instance = Objects.requireNonNullElse(cutOff.instance(), "(no address)");
 		String text = "%s %s is cut off since %s.".formatted(cutOff.application(), instance, cutOff.since());
-		return Finding.of("cutoff", Level.NOTICE, cutOff.application(), text)
+		return Finding.of(Kind.CUTOFF, cutOff.application(), text)
 			.withDetail("It reaches none of the instances that it calls.")
 			.with("address", instance)
 			.with("since", cutOff.since());
 	}
 
-	private static void addCalls(PartReport report, CallsView view, CallsView.State state, String kind, String text) {
+	private static void addCalls(PartReport report, CallsView view, CallsView.State state, Kind kind, String text) {
 		Map<String, List<String>> callers = new LinkedHashMap<>();
 		for (CallsView.CallView call : view.calls()) {
 			if (call.state() == state && isNormal(call.caller()) && isNormal(call.service())) {
@@ -111,7 +112,7 @@ class CallFindingSource implements FindingSource {
 		}
 		view.failures().forEach((failure) -> callers.remove(failure.service()));
 		callers.forEach((service,
-				names) -> report.add(Finding.of(kind, Level.NOTICE, service, text.formatted(service))
+				names) -> report.add(Finding.of(kind, service, text.formatted(service))
 					.withDetail("Affected callers: %s.".formatted(Sentences.names(names, names.size())))
 					.with("callers", names)));
 	}

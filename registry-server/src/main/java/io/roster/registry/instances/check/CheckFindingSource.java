@@ -1,8 +1,8 @@
 package io.roster.registry.instances.check;
 
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import lombok.RequiredArgsConstructor;
@@ -32,7 +32,7 @@ class CheckFindingSource implements FindingSource {
 			String text = ("The replica %s cannot reach %s with a health check, such as %s, although another replica can. "
 					+ "Check the routes, the firewall and the DNS of %1$s.")
 				.formatted(found.replica(), Sentences.count(found.instances(), "instance"), found.example());
-			report.add(Finding.of("unreachable", Level.WARNING, found.replica(), text)
+			report.add(Finding.of(Kind.UNREACHABLE, found.replica(), text)
 				.with("instances", found.instances())
 				.with("example", found.example()));
 		}

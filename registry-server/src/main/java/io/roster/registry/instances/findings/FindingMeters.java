@@ -11,7 +11,7 @@ import java.util.stream.Collectors;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.roster.registry.instances.findings.ServiceFinding.Level;
+import io.roster.registry.shared.findings.Level;
 
 /**
  * Publishes the findings as two gauges for each service. A gauge is above 0 only at the

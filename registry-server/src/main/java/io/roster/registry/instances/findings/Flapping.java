@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.Sentences;
 
 /**
@@ -70,7 +70,7 @@ final class Flapping {
 		String text = "%s %s comes and goes: it left %d times since %s (%s).".formatted(last.service(),
 				Sentences.address(last.address(), last.port(), last.instance()), losses.size(), since,
 				describeLoss(last.cause().name()));
-		return Finding.of("flapping", Level.WARNING, last.service(), text)
+		return Finding.of(Kind.FLAPPING, last.service(), text)
 			.with("place", last.endpoint())
 			.with("hosts", Stream.ofNullable(last.address()).toList())
 			.with("times", losses.size())

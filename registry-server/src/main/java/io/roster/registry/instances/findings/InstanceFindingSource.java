@@ -14,8 +14,8 @@ import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.catalog.DirectoryCache;
 import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import org.jspecify.annotations.Nullable;
@@ -40,6 +40,11 @@ class InstanceFindingSource implements FindingSource {
 	@Override
 	public String question() {
 		return "Whether instances are taken out";
+	}
+
+	@Override
+	public String topic() {
+		return "Services";
 	}
 
 	@Override
@@ -72,8 +77,7 @@ class InstanceFindingSource implements FindingSource {
 	private static void addSuspects(PartReport report, String service, List<Instance> instances) {
 		long suspects = instances.stream().filter((instance) -> instance.suspect() && instance.routable()).count();
 		if (suspects > 1) {
-			report.add(Finding
-				.of("suspects", Level.NOTICE, service, "%s: %d instances may be gone.".formatted(service, suspects))
+			report.add(Finding.of(Kind.SUSPECTS, service, "%s: %d instances may be gone.".formatted(service, suspects))
 				.withDetail(
 						"They left ZooKeeper at the same time, which can be a network fault, so Roster still lists them.")
 				.with("suspects", suspects));
@@ -108,7 +112,7 @@ class InstanceFindingSource implements FindingSource {
 		String reason = (setting.reason() != null) ? " (" + setting.reason() + ")" : "";
 		String text = "%s %s is %s%s, by %s%s.".formatted(instance.name(), address, instance.status(), since,
 				setting.by(), reason);
-		return Finding.of("out", Level.PLANNED, instance.name(), text)
+		return Finding.of(Kind.OUT, instance.name(), text)
 			.with("address", address)
 			.with("status", instance.status())
 			.with("since", setting.at())

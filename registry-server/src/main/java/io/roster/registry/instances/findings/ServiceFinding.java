@@ -2,6 +2,7 @@ package io.roster.registry.instances.findings;
 
 import java.time.Instant;
 
+import io.roster.registry.shared.findings.Level;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -11,14 +12,16 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "ServiceFinding", description = "A service that is down or partly down.")
 public record ServiceFinding(@Schema(description = "The name of the service", example = "search") String service,
 		@Schema(description = "CRITICAL: no instance is up. WARNING: a third or more of the instances are down or "
-				+ "have died. NOTICE: fewer, or nothing shows that an instance has failed") Level level,
+				+ "have died. NOTICE: fewer, or nothing shows that an instance has failed",
+				implementation = String.class, allowableValues = {
+						"NOTICE", "WARNING", "CRITICAL" }) Level level,
 		@Schema(description = "The instances that are registered, with any status", example = "3") int registered,
 		@Schema(description = "The instances that are up", example = "1") int up,
 		@Schema(description = "The registered instances that are down, and not by plan", example = "2") int down,
 		@Schema(description = "The instances that have died in the last hour, and are not replaced",
 				example = "0") int died,
 		@Schema(description = "The most common reason. null if no instance is up, but none has "
-				+ "failed, as after a drain of all") @Nullable Reason reason) {
+				+ "failed, as after a drain of all") @Nullable Reason reason){
 
 	/**
 	 * Returns the share of the instances that are down or have died, from 0 to 1.
@@ -27,15 +30,6 @@ public record ServiceFinding(@Schema(description = "The name of the service", ex
 	double failedShare() {
 		int failed = this.down + this.died;
 		return (failed > 0) ? failed / (double) (failed + this.up) : 0;
-	}
-
-	/**
-	 * How serious a finding is, in ascending order.
-	 */
-	public enum Level {
-
-		NOTICE, WARNING, CRITICAL
-
 	}
 
 	/**

@@ -14,8 +14,9 @@ import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
 import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
+import io.roster.registry.shared.findings.Level;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import lombok.RequiredArgsConstructor;
@@ -48,7 +49,7 @@ class ServiceFindingSource implements FindingSource {
 	public void inspect(PartReport report, @Nullable String authorization) {
 		if (!this.history.isLoaded()) {
 			String text = question() + " is unknown: the server has not read its history yet.";
-			report.addUnread(Finding.of("unread", Level.WARNING, "", text));
+			report.addUnread(Finding.of(Kind.UNREAD, "", text));
 			return;
 		}
 		RecentEvents events = this.services.recentEvents();
@@ -77,14 +78,13 @@ class ServiceFindingSource implements FindingSource {
 	}
 
 	private static Finding toFinding(ServiceFinding found) {
-		String kind = switch (found.level()) {
-			case CRITICAL -> "down";
-			case WARNING -> "degraded";
-			case NOTICE -> "reduced";
+		Kind kind = switch (found.level()) {
+			case CRITICAL -> Kind.DOWN;
+			case WARNING -> Kind.DEGRADED;
+			case NOTICE, PLANNED -> Kind.REDUCED;
 		};
 		ServiceFinding.Reason reason = found.reason();
-		return Finding
-			.of(kind, Level.valueOf(found.level().name()), found.service(), found.service() + ": " + describe(found))
+		return Finding.of(kind, found.service(), found.service() + ": " + describe(found))
 			.with("registered", found.registered())
 			.with("up", found.up())
 			.with("down", found.down())
@@ -95,7 +95,7 @@ class ServiceFindingSource implements FindingSource {
 
 	private static String describe(ServiceFinding found) {
 		ServiceFinding.Reason reason = found.reason();
-		if (reason == null || found.level() == ServiceFinding.Level.CRITICAL) {
+		if (reason == null || found.level() == Level.CRITICAL) {
 			return describeOutage(found.registered(), reason);
 		}
 		int count = reason.instances();

@@ -31,8 +31,7 @@ import org.jspecify.annotations.Nullable;
 class ServiceFindings {
 
 	private static final Comparator<ServiceFinding> WORST_FIRST = Comparator.comparing(ServiceFinding::level)
-		.thenComparingDouble(ServiceFinding::failedShare)
-		.reversed()
+		.thenComparing(ServiceFinding::failedShare, Comparator.reverseOrder())
 		.thenComparing(ServiceFinding::service);
 
 	private final TaskThread thread = new TaskThread("roster-findings");

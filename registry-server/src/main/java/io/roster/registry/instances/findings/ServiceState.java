@@ -18,10 +18,10 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.instances.findings.Lifetime.End;
 import io.roster.registry.instances.findings.ServiceFinding.Cause;
-import io.roster.registry.instances.findings.ServiceFinding.Level;
 import io.roster.registry.instances.findings.ServiceFinding.Reason;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.status.StatusReason;
+import io.roster.registry.shared.findings.Level;
 import org.jspecify.annotations.Nullable;
 
 /**

@@ -10,8 +10,8 @@ import io.roster.discovery.directory.Directory;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import io.roster.registry.shared.findings.Sentences;
 import io.roster.registry.shared.problem.Problem;
@@ -54,7 +54,7 @@ class ReserveFindingSource implements FindingSource {
 		for (ReservesView.FailingImport failure : view.failingImports()) {
 			String text = "The import of %s from %s fails: %s.".formatted(failure.service(), failure.url(),
 					failure.reason());
-			report.add(Finding.of("import", Level.WARNING, failure.service(), text)
+			report.add(Finding.of(Kind.IMPORT, failure.service(), text)
 				.with("url", failure.url())
 				.with("reason", failure.reason()));
 		}
@@ -64,7 +64,7 @@ class ReserveFindingSource implements FindingSource {
 		if (centre.staleSince() != null) {
 			String text = "The reserve in %s is stale since %s: its last instances stay.".formatted(centre.name(),
 					centre.staleSince());
-			report.add(Finding.of("centre", Level.WARNING, centre.name(), text).with("since", centre.staleSince()));
+			report.add(Finding.of(Kind.CENTRE, centre.name(), text).with("since", centre.staleSince()));
 		}
 		List<String> inUse = servicesInUse(centre);
 		if (inUse.isEmpty()) {
@@ -80,7 +80,7 @@ class ReserveFindingSource implements FindingSource {
 			if (departed.contains(service) || hasInstanceDown(service)) {
 				String text = "%s lives on its reserve in %s: no instance is up here.".formatted(service,
 						centre.name());
-				report.add(Finding.of("reserve", Level.WARNING, service, text).with("centre", centre.name()));
+				report.add(Finding.of(Kind.RESERVE, service, text).with("centre", centre.name()));
 			}
 		}
 	}

@@ -6,8 +6,8 @@ import io.roster.discovery.directory.Directory;
 import io.roster.discovery.lane.Lanes;
 import io.roster.discovery.lane.Shares;
 import io.roster.registry.shared.findings.Finding;
-import io.roster.registry.shared.findings.Finding.Level;
 import io.roster.registry.shared.findings.FindingSource;
+import io.roster.registry.shared.findings.Kind;
 import io.roster.registry.shared.findings.PartReport;
 import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +41,7 @@ class LaneFindingSource implements FindingSource {
 			if (percent.signum() > 0 && !hasInstanceUp(lane)) {
 				String text = "The lane %s has a share of %s%%, and no instance is up in it.".formatted(lane,
 						percent.stripTrailingZeros().toPlainString());
-				report.add(Finding.of("share", Level.WARNING, lane, text).with("percent", percent));
+				report.add(Finding.of(Kind.SHARE, lane, text).with("percent", percent));
 			}
 		}
 	}

@@ -6,6 +6,7 @@ import java.util.Map;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
 import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonProperty;
 import io.roster.registry.shared.secrets.SecretAccess;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 @Schema(name = "StatusFinding", description = "Something that an operator should know about the installation.")
 @JsonInclude(JsonInclude.Include.NON_NULL)
 public record Finding(
-		@Schema(description = "What was found. A later release may add kinds", example = "degraded") String kind,
+		@Schema(description = "What was found. A later release may add kinds", example = "degraded",
+				implementation = String.class) Kind kind,
 		@Schema(description = "CRITICAL: something does not work. WARNING: something needs attention. NOTICE: the "
 				+ "problem is small, or only suspected. PLANNED: an operator's work has not ended") Level level,
 		@Schema(description = "The name of the service, owner or other thing. Empty for the whole installation",
@@ -29,8 +31,25 @@ public record Finding(
 				example = "Affected callers: shop.") @Nullable String detail,
 		@JsonIgnore @Nullable Masking masked) {
 
-	public static Finding of(String kind, Level level, String subject, String text) {
+	public static Finding of(Kind kind, String subject, String text) {
+		return of(kind, kind.level, subject, text);
+	}
+
+	public static Finding of(Kind kind, Level level, String subject, String text) {
 		return new Finding(kind, level, subject, Map.of(), text, null, null);
+	}
+
+	@JsonProperty
+	@Schema(description = "The English words that follow a number of findings of this kind. "
+			+ "Missing if each finding needs its own line", example = "services are partly down")
+	public @Nullable String plural() {
+		return this.kind.plural;
+	}
+
+	@JsonProperty
+	@Schema(description = "The command that shows more, if there is one", example = "roster services")
+	public @Nullable String command() {
+		return this.kind.command;
 	}
 
 	/**
@@ -68,15 +87,6 @@ public record Finding(
 	public interface Masking {
 
 		Finding findingFor(SecretAccess access);
-
-	}
-
-	/**
-	 * How serious a finding is, the worst first.
-	 */
-	public enum Level {
-
-		CRITICAL, WARNING, NOTICE, PLANNED
 
 	}
 

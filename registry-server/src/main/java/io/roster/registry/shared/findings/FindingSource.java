@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bean that judges one part of the installation. The order of the beans is the order of
- * their findings within a level, and of their lines in the summary.
+ * their lines in the summary.
  */
 public interface FindingSource {
 
@@ -23,6 +23,11 @@ public interface FindingSource {
 	 * @param authorization the caller's credentials, for requests to other services
 	 */
 	void inspect(PartReport report, @Nullable String authorization);
+
+	/** Returns the topic that the summary has even if this source has no result. */
+	default @Nullable String topic() {
+		return null;
+	}
 
 	/** Returns the pause between two inspections for an open console. */
 	default Duration interval() {

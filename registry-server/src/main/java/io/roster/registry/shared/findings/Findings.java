@@ -11,7 +11,6 @@ import java.util.concurrent.TimeUnit;
 
 import io.roster.discovery.directory.Directory;
 import io.roster.http.stream.WriterThreads;
-import io.roster.registry.shared.findings.Finding.Level;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.jspecify.annotations.Nullable;
@@ -52,15 +51,24 @@ public class Findings {
 	/** Inspects one part in another thread. The future never fails. */
 	public CompletableFuture<PartReport> inspect(FindingSource source, @Nullable String authorization) {
 		if (!this.directory.loaded() && !source.worksWithoutData()) {
-			return CompletableFuture.completedFuture(new PartReport());
+			return CompletableFuture.completedFuture(emptyReport(source));
 		}
 		return CompletableFuture.supplyAsync(() -> run(source, authorization), this.threads::execute)
-			.completeOnTimeout(unread(new PartReport(), source, "the check has timed out."), TIMEOUT.toMillis(),
+			.completeOnTimeout(unread(emptyReport(source), source, "the check has timed out."), TIMEOUT.toMillis(),
 					TimeUnit.MILLISECONDS);
 	}
 
-	private static PartReport run(FindingSource source, @Nullable String authorization) {
+	private static PartReport emptyReport(FindingSource source) {
 		PartReport report = new PartReport();
+		String topic = source.topic();
+		if (topic != null) {
+			report.summarize(topic, "unknown");
+		}
+		return report;
+	}
+
+	private static PartReport run(FindingSource source, @Nullable String authorization) {
+		PartReport report = emptyReport(source);
 		try {
 			source.inspect(report, authorization);
 			return report;
@@ -74,7 +82,7 @@ public class Findings {
 
 	/** Monitoring would take the lack of a warning to mean that the part works. */
 	private static PartReport unread(PartReport report, FindingSource source, String reason) {
-		report.addUnread(Finding.of("unread", Level.WARNING, "", source.question() + " is unknown: " + reason));
+		report.addUnread(Finding.of(Kind.UNREAD, "", source.question() + " is unknown: " + reason));
 		return report;
 	}
 
@@ -90,19 +98,13 @@ public class Findings {
 			findings.addAll(report.findings());
 			summary.putAll(report.summary);
 		}
-		summary.putIfAbsent("Services", "unknown");
-		summary.putIfAbsent("Locks", "unknown");
+		reports.forEach((report) -> findings.removeIf((finding) -> report.explained.contains(finding.kind())));
 		boolean isStale = !isLoaded || this.directory.stale();
 		Duration age = (isLoaded && isStale) ? this.directory.age() : Duration.ZERO;
 		if (isStale) {
-			int afterEnsemble = (int) findings.stream().takeWhile((each) -> each.kind().equals("ensemble")).count();
-			findings.add(afterEnsemble, isLoaded ? staleData(age) : noData());
+			findings.add(isLoaded ? staleData(age) : noData());
 		}
-		// A missing chroot already explains why locks do not work.
-		if (findings.stream().anyMatch((finding) -> "chroot-missing".equals(finding.arguments().get("code")))) {
-			findings.removeIf((finding) -> finding.kind().equals("nolocks"));
-		}
-		findings.sort(Comparator.comparing(Finding::level));
+		findings.sort(Comparator.comparing(Finding::level).thenComparing(Finding::kind));
 		boolean isIncomplete = !isLoaded || reports.stream().anyMatch((report) -> report.incomplete);
 		return new FindingsView(findings, summary, isIncomplete, isLoaded, isStale, age.toMillis());
 	}
@@ -110,11 +112,11 @@ public class Findings {
 	private static Finding staleData(Duration age) {
 		String text = "The server has not heard from ZooKeeper for %s. It shows its last lists."
 			.formatted(Sentences.duration(age));
-		return Finding.of("stale", Level.CRITICAL, "", text).with("spanMs", age.toMillis());
+		return Finding.of(Kind.STALE, "", text).with("spanMs", age.toMillis());
 	}
 
 	private static Finding noData() {
-		return Finding.of("unloaded", Level.CRITICAL, "",
+		return Finding.of(Kind.UNLOADED, "",
 				"The server has not read its data from ZooKeeper yet. Services and locks are unknown.");
 	}
 

@@ -1,9 +1,11 @@
 package io.roster.registry.shared.findings;
 
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * What one {@link FindingSource} has found in one inspection.
@@ -13,6 +15,8 @@ public final class PartReport {
 	private final List<Finding> findings = new ArrayList<>();
 
 	final Map<String, String> summary = new LinkedHashMap<>();
+
+	final Set<Kind> explained = EnumSet.noneOf(Kind.class);
 
 	boolean incomplete;
 
@@ -26,10 +30,16 @@ public final class PartReport {
 		add(finding);
 	}
 
+	/** Hides all findings of a kind, because this report names their cause. */
+	public void explain(Kind consequence) {
+		this.explained.add(consequence);
+	}
+
 	/** Adds all that an earlier inspection has found. */
 	public void include(PartReport other) {
 		this.findings.addAll(other.findings);
 		this.summary.putAll(other.summary);
+		this.explained.addAll(other.explained);
 		this.incomplete |= other.incomplete;
 	}
 

@@ -34,7 +34,7 @@ class TaskFindingsTests {
 					'pause':{'reason':'audit'},'failure':{'result':'FAILED'}              | NOTICE task-paused
 					""")
 	void theStateOfATaskGivesItsFinding(String state, String expected) {
-		List<String> found = findingsOf(state).stream().map((each) -> each.level() + " " + each.kind()).toList();
+		List<String> found = findingsOf(state).stream().map((each) -> each.level() + " " + each.kind().code()).toList();
 		assertThat(String.join(", ", found)).isEqualTo(expected);
 	}
 

@@ -19,6 +19,7 @@ import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.FindingSource;
 import io.roster.registry.shared.findings.Findings;
 import io.roster.registry.shared.findings.FindingsView;
+import io.roster.registry.shared.findings.Level;
 import io.roster.registry.shared.findings.PartReport;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
@@ -82,7 +83,7 @@ class ServiceFindingsTests {
 		FindingsView view = findings.merge(List.of(findings.inspect(broken, null).join()));
 		assertThat(view.incomplete()).isTrue();
 		assertThat(view.findings()).singleElement().satisfies((finding) -> {
-			assertThat(finding.level()).isEqualTo(Finding.Level.WARNING);
+			assertThat(finding.level()).isEqualTo(Level.WARNING);
 			assertThat(finding.text()).startsWith("Whether the tide is high is unknown: ").endsWith("no gauge");
 		});
 	}
