@@ -1,5 +1,6 @@
 package io.roster.coordination.acl;
 
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -23,6 +24,12 @@ import org.jspecify.annotations.Nullable;
  * A single pass that checks and corrects the ACLs of znodes, and optionally of their
  * descendants. Limits the number of requests in flight, so that the ensemble can serve
  * other clients in between.
+ * <p>
+ * The znode {@code /} comes last, when the planned top-level znodes exist. ZooKeeper's
+ * {@code PrepRequestProcessor} tracks a pending change of its ACL under the path "/", but
+ * a pending change of its children under the path "". If the two overlap, it records a
+ * wrong checksum, and logs "First digest mismatch" with the transaction, whose ACL
+ * contains the password digests.
  */
 final class AclScan {
 
@@ -52,6 +59,8 @@ final class AclScan {
 
 	private @Nullable CompletableFuture<Predicate<String>> shared;
 
+	private final Queue<String> postponed = new ArrayDeque<>();
+
 	private int inFlight;
 
 	private int seen;
@@ -79,7 +88,10 @@ final class AclScan {
 	 * Starts the scan at the given paths and returns a future for its summary.
 	 */
 	CompletableFuture<AclKeeper.Summary> start(List<String> paths) {
-		this.waiting.addAll(paths);
+		for (String path : paths) {
+			Queue<String> queue = path.equals("/") ? this.postponed : this.waiting;
+			queue.add(path);
+		}
 		proceed();
 		return this.done;
 	}
@@ -87,16 +99,23 @@ final class AclScan {
 	private void proceed() {
 		boolean finished;
 		synchronized (this) {
+			if (isIdle() && !this.postponed.isEmpty()) {
+				this.waiting.add(this.postponed.remove());
+			}
 			while (this.inFlight < MAX_IN_FLIGHT && !this.waiting.isEmpty() && !this.done.isDone()) {
 				this.inFlight++;
 				this.seen++;
 				check(this.waiting.remove());
 			}
-			finished = this.inFlight == 0 && this.waiting.isEmpty();
+			finished = isIdle();
 		}
 		if (finished) {
 			this.done.complete(new AclKeeper.Summary(this.seen, this.changed.get(), this.refused.get()));
 		}
+	}
+
+	private boolean isIdle() {
+		return this.inFlight == 0 && this.waiting.isEmpty();
 	}
 
 	private void releaseSlot() {
