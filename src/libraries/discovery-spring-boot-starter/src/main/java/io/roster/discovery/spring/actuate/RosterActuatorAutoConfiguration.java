@@ -16,12 +16,15 @@ import io.roster.discovery.spring.loadbalancer.ServiceBalancers;
 import org.springframework.beans.factory.ObjectProvider;
 import org.springframework.beans.factory.annotation.Qualifier;
 import org.springframework.boot.actuate.autoconfigure.endpoint.condition.ConditionalOnAvailableEndpoint;
+import org.springframework.boot.actuate.endpoint.jmx.JmxOperation;
+import org.springframework.boot.actuate.endpoint.web.WebOperation;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
@@ -29,7 +32,8 @@ import org.springframework.context.annotation.Import;
 /**
  * {@link AutoConfiguration Auto-configuration} for the health indicator {@code roster},
  * the Actuator endpoint {@code roster}, and the metrics of discovery. Each part needs the
- * matching library in the application.
+ * matching library in the application. Also makes the endpoint {@code serviceregistry}
+ * read-only by default.
  */
 @AutoConfiguration(after = { RosterDiscoveryAutoConfiguration.class, RosterLoadBalancerAutoConfiguration.class })
 @ConditionalOnBean({ Directory.class, Coordination.class })
@@ -59,6 +63,16 @@ public final class RosterActuatorAutoConfiguration {
 		RosterEndpoint rosterEndpoint(DiscoveryState state, ServiceLookup lookup,
 				ObjectProvider<ServiceBalancers> balancers) {
 			return new RosterEndpoint(state, lookup, balancers.getIfAvailable());
+		}
+
+		@Bean
+		ServiceRegistryWriteFilter<WebOperation> rosterServiceRegistryWebFilter(ApplicationContext context) {
+			return new ServiceRegistryWriteFilter<>(context, "management.endpoints.web.exposure.include");
+		}
+
+		@Bean
+		ServiceRegistryWriteFilter<JmxOperation> rosterServiceRegistryJmxFilter(ApplicationContext context) {
+			return new ServiceRegistryWriteFilter<>(context, "management.endpoints.jmx.exposure.include");
 		}
 
 	}
