@@ -17,10 +17,9 @@ import picocli.CommandLine.Option;
 		description = "Take an instance, or all instances of a host, out of service. "
 				+ "They get no new requests, and finish those that they have.",
 		footer = { "", "The status stays until 'roster undrain', or until the process ends.", "",
-				"An instance that most callers have ejected is not usable. If other instances are up and none of them is usable, the drain of an instance changes nothing, and the exit code is 1. The only instance that is up is drained with a warning.",
+				"Without --force, a drain changes nothing if a service would lose its last usable instance, and the exit code is 1. An instance that most callers have ejected is not usable. A lane may lose its last instance if normal instances can take its requests.",
 				"",
-				"--host leaves instances alone that are not UP. It changes nothing if a service would have no usable "
-						+ "instance left. Then, or if an instance cannot be changed, the exit code is 1. "
+				"--host leaves instances alone that are not UP. If an instance cannot be changed, the exit code is 1. "
 						+ "It is safe to repeat the command." })
 public final class DrainCommand extends StatusChangeCommand {
 

@@ -88,25 +88,18 @@ abstract class StatusChangeCommand extends Subcommand implements Runnable {
 	private void changeInstance(String service, String instance) {
 		Api api = createApi();
 		String status = status();
-		List<JsonObject> instances = readInstances(api, service);
+		List<JsonObject> instances = Api.entries(api.get(Api.path("/services/%s", service)), "instances");
 		JsonObject found = Instances.find(instances, service, instance);
 		Map<String, String> change = (this.why != null) ? Map.of("status", status, "reason", this.why)
 				: Map.of("status", status);
-		boolean wasLast = isOnlyOneUp(found, instances);
-		boolean countsOnOthers = protectsLastInstance() && Instances.isUp(found) && !wasLast;
 		String path = Api.path("/services/%s/instances/%s", service, found.getString("id"));
-		Api.Response response = api.call("PATCH", countsOnOthers ? path + "?unlessLast=true" : path, change, Map.of());
+		String query = protectsLastInstance() ? "?unlessLast=true" : "";
+		Api.Response response = api.call("PATCH", path + query, change, Map.of());
 		if (response.isProblem("instances-changed")) {
-			// A script may drain the others at the same time. That must end as it would
-			// one after another.
-			wasLast = isOnlyOneUp(found, readInstances(api, service));
-			if (!wasLast) {
-				throw new Failure(Failure.REFUSED,
-						("nothing was changed, because %s would have no usable instance: the others "
-								+ "are ejected by most callers, or were not up. If that is intended, add --force")
-							.formatted(service));
-			}
-			response = api.call("PATCH", path, change, Map.of());
+			throw new Failure(Failure.REFUSED,
+					("nothing was changed, because %s would have no usable instance: no other instance is up, "
+							+ "or most callers have ejected the others. If that is intended, add --force")
+						.formatted(service));
 		}
 		JsonObject changed = response.requireSuccess();
 		String text = "%s %s is %s.".formatted(service, Instances.address(found), changed.getString("status"));
@@ -117,7 +110,7 @@ abstract class StatusChangeCommand extends Subcommand implements Runnable {
 					text + " Its own status or its health check keeps it from being " + status);
 		}
 		terminal.print(Terminal.escape(text));
-		if (!wasLast || status.equals("UP")) {
+		if (status.equals("UP") || !isOnlyOneUp(found, instances)) {
 			return;
 		}
 		if (terminal.isJson) {
@@ -126,10 +119,6 @@ abstract class StatusChangeCommand extends Subcommand implements Runnable {
 		}
 		String callers = CallOverview.read(api, service).calledBy(service);
 		terminal.print(terminal.yellow("It was the last instance that was up. " + Terminal.escape(callers)));
-	}
-
-	private static List<JsonObject> readInstances(Api api, String service) {
-		return Api.entries(api.get(Api.path("/services/%s", service)), "instances");
 	}
 
 	private static boolean isOnlyOneUp(JsonObject instance, List<JsonObject> instances) {

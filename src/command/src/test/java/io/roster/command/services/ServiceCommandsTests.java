@@ -138,20 +138,18 @@ class ServiceCommandsTests {
 	void theDrainOfTheLastInstanceNamesItsCallers() {
 		this.server.answer("GET /calls?service=bikesvc", CALLS);
 		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'DRAINING'}");
-		assertThat(this.server.run("drain", "bikesvc", "a").lines()).containsExactly("bikesvc 10.0.0.1:80 is DRAINING.",
+		assertThat(this.server.run("drain", "bikesvc", "a", "--force").lines()).containsExactly(
+				"bikesvc 10.0.0.1:80 is DRAINING.",
 				"It was the last instance that was up. Called by: shop\\u001b (2 instances)");
 	}
 
-	@Test
-	void anInstanceIsDrainedWithAWarningIfAParallelDrainHasMadeItTheLast() {
-		String instances = "{'instances':[{'id':'a','status':'UP'},{'id':'b','status':'%s'}]}";
-		String checked = "PATCH /services/maps/instances/a?unlessLast=true";
-		this.server.answer("GET /services/maps", instances.formatted("UP"));
-		this.server.onCall(checked, () -> this.server.answer("GET /services/maps", instances.formatted("DRAINING")));
+	@ParameterizedTest
+	@ValueSource(strings = { "drain bikesvc a", "drain bikesvc a --out-of-service" })
+	void theLastInstanceIsNotDrainedWithoutForce(String command) {
+		String checked = "PATCH /services/bikesvc/instances/a?unlessLast=true";
 		this.server.answer(checked, 412, "{'type':'urn:roster:problem:instances-changed'}");
-		this.server.answer("PATCH /services/maps/instances/a", "{'status':'DRAINING'}");
-		assertThat(this.server.run("drain", "maps", "a").out()).contains("maps a is DRAINING.",
-				"It was the last instance that was up.");
+		this.server.run(command.split(" ")).assertFailed(1, "bikesvc would have no usable instance", "--force");
+		assertThat(this.server.calls()).containsExactly("GET /services/bikesvc", checked);
 	}
 
 	@Test
@@ -164,7 +162,7 @@ class ServiceCommandsTests {
 	@ParameterizedTest
 	@ValueSource(strings = { "c", "[FD00::1]:80", "fd00::1", "[fd00:0:0:0:0:0:0:1]:80", "fd00:0::01", "[fd00::1]" })
 	void anInstanceIsDrainedByItsIdOrAddress(String instance) throws Exception {
-		this.server.answer("PATCH /services/bikesvc/instances/c", "{'status':'DRAINING'}");
+		this.server.answer("PATCH /services/bikesvc/instances/c?unlessLast=true", "{'status':'DRAINING'}");
 		assertThat(this.server.run("drain", "bikesvc", instance, "--why", "new disk").lines())
 			.containsExactly("bikesvc [fd00::1]:80 is DRAINING.");
 		assertThat(this.server.lastRequest().json()).isEqualTo(Map.of("status", "DRAINING", "reason", "new disk"));
@@ -175,7 +173,8 @@ class ServiceCommandsTests {
 			"undrain, [fd00:77:0:0:0:0:0:2], [fd00:77::2]:80, UP", "drain, vm-1., VM-1:80, DRAINING" })
 	void anotherSpellingOfTheAddressMatches(String command, String registered, String typed, String status) {
 		this.server.answer("GET /services/shop", "{'instances':[{'id':'a','address':'" + registered + "','port':80}]}");
-		this.server.answer("PATCH /services/shop/instances/a", "{'status':'" + status + "'}");
+		String query = command.equals("drain") ? "?unlessLast=true" : "";
+		this.server.answer("PATCH /services/shop/instances/a" + query, "{'status':'" + status + "'}");
 		assertThat(this.server.run(command, "shop", typed).lines()).singleElement().asString().endsWith(status + ".");
 	}
 
@@ -198,7 +197,7 @@ class ServiceCommandsTests {
 	@Test
 	void controlCharactersInAnAddressAreEscaped() {
 		this.server.answer("GET /services/bikesvc", "{'instances':[{'id':'a','address':'\\u001bc','port':80}]}");
-		this.server.answer("PATCH /services/bikesvc/instances/a", "{'status':'DRAINING'}");
+		this.server.answer("PATCH /services/bikesvc/instances/a?unlessLast=true", "{'status':'DRAINING'}");
 		assertThat(this.server.run("drain", "bikesvc", "a").lines())
 			.containsExactly("bikesvc \\u001bc:80 is DRAINING.");
 	}

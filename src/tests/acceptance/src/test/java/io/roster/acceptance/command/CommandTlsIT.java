@@ -92,7 +92,7 @@ class CommandTlsIT {
 			.POST(BodyPublishers.ofString("{\"address\":\"10.0.0.7\",\"port\":8080,\"ttl\":\"10m\"}"))
 			.build();
 		assertThat(this.http.send(registration, BodyHandlers.discarding()).statusCode()).isEqualTo(201);
-		assertThat(trusting.output("drain", "bikes", "10.0.0.7")).contains("DRAINING");
+		assertThat(trusting.output("drain", "bikes", "10.0.0.7", "--force")).contains("DRAINING");
 	}
 
 	@Test

@@ -26,7 +26,7 @@ abstract class EventCommands extends AbstractCommands {
 		String id = this.server.register("buses", "203.0.113.1", 80);
 		this.server.register("buses@night", "203.0.113.2", 80);
 		this.server.register("buses2", "203.0.113.3", 80);
-		this.roster.output("drain", "buses", id, "--why", "new tyres");
+		this.roster.output("drain", "buses", id, "--force", "--why", "new tyres");
 		eventually(() -> assertThat(this.roster.output("events", "buses")).contains("changed, status DRAINING"));
 		this.server.call("DELETE", "/api/v1/services/buses/instances/" + id, "");
 		this.roster.output("lanes", "share", "night", "5%");

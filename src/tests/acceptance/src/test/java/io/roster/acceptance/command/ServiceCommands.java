@@ -76,7 +76,20 @@ abstract class ServiceCommands extends AbstractCommands {
 		eventually(() -> assertThat(this.roster.rows("services", "buoys"))
 			.anyMatch((row) -> row.startsWith("192.0.2.12:80|SUSPECT|")));
 		String registered = this.server.register("buoys", "192.0.2.14", 80);
-		assertThat(this.roster.output("drain", "buoys", registered)).contains("It was the last instance that was up.");
+		this.roster.run("drain", "buoys", registered).assertFailed(1, "buoys would have no usable instance", "--force");
+		assertThat(this.roster.output("drain", "buoys", registered, "--force"))
+			.contains("It was the last instance that was up.");
+	}
+
+	@Test
+	void aLaneAndAnInstanceThatIsNotUpAreDrainedWithoutForce() {
+		String normal = this.server.register("ferries", "192.0.2.41", 80);
+		String laptop = this.server.register("ferries@ann", "192.0.2.42", 80);
+		assertThat(this.roster.output("drain", "ferries@ann", laptop)).contains("is DRAINING");
+		this.server.call("DELETE", "/api/v1/services/ferries@ann/instances/" + laptop, "");
+		this.roster.run("drain", "ferries", normal, "--out-of-service").assertFailed(1, "--force");
+		this.roster.output("drain", "ferries", normal, "--force");
+		assertThat(this.roster.output("drain", "ferries", normal, "--out-of-service")).contains("is OUT_OF_SERVICE");
 	}
 
 	@Test
@@ -131,7 +144,7 @@ abstract class ServiceCommands extends AbstractCommands {
 		this.roster.run("drain", "maps", well).assertFailed(1, "maps would have no usable instance", "--force");
 		assertThat(this.roster.rows("drain", "maps", well, "--force"))
 			.containsExactly("maps 192.0.2.21:80 is DRAINING.");
-		assertThat(this.roster.output("drain", "maps", sick))
+		assertThat(this.roster.output("drain", "maps", sick, "--force"))
 			.contains("It was the last instance that was up. Called by: routes (2 instances), tours (1 instance)");
 	}
 
