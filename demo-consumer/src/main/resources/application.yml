@@ -42,6 +42,10 @@ roster:
   discovery:
     # Reads the instances of bikesvc at startup, so that the web page can list them before the first call.
     services: bikesvc
+  lanes:
+    # Requests enter the demo here, so this application gives each lane its share.
+    gateway: true
+    allowed: "*"
 management:
   endpoints:
     web:

@@ -125,10 +125,12 @@ async function pollSickness(row) {
   } while (row.tr.isConnected);
 }
 
+const instancesOf = ({ servers }) => [...servers.instances, ...servers.inLanes];
+
 /** Adds and removes rows to match the state, and logs the changes of instances. */
 function updateRows(state) {
   const now = performance.now();
-  const present = new Map(state.servers.instances.map((instance) => [instance.id, instance]));
+  const present = new Map(instancesOf(state).map((instance) => [instance.id, instance]));
   for (const [id, instance] of present) {
     const existingRow = rows.get(id);
     const row = existingRow ?? addRow(id);
@@ -211,7 +213,7 @@ function draw(state) {
     row.failed.classList.toggle("bad", recent("failed", row.id) > 0);
     row.button.disabled = row.leftAt !== null || address === null;
   }
-  $("up").textContent = state.servers.instances.filter(
+  $("up").textContent = instancesOf(state).filter(
     (instance) => instance.status === "UP" && !instance.suspect,
   ).length;
   $("rate").textContent = (sum / seconds).toFixed(1);

@@ -1,6 +1,7 @@
 package io.roster.demo.consumer;
 
 import io.roster.http.problem.ProblemException;
+import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -36,11 +37,16 @@ class BikesvcClient {
 	 * Calls {@code GET /bikes}, and counts a success or failure for the instance that the
 	 * response names, or else for {@code "unknown"}. Returns the response body, or a
 	 * {@link MissingNode} if there is none.
+	 * @param lane the lane of the call, or {@code null} for that of the current request
 	 * @throws ProblemException with status 503 if the call fails
 	 */
-	JsonNode bikes() {
+	JsonNode bikes(@Nullable String lane) {
+		RestClient.RequestHeadersSpec<?> request = this.client.get().uri("/bikes");
+		if (lane != null) {
+			request.header("baggage", "lane=" + lane);
+		}
 		try {
-			JsonNode bikes = this.client.get().uri("/bikes").retrieve().body(JsonNode.class);
+			JsonNode bikes = request.retrieve().body(JsonNode.class);
 			JsonNode answer = (bikes != null) ? bikes : MissingNode.getInstance();
 			this.tally.recordSuccess(servedBy(answer));
 			return answer;

@@ -92,8 +92,8 @@ class LiveController {
 		Coordination.Status connection = this.coordination.status();
 		Map<String, Long> failed = this.tally.failed();
 		long failures = failed.values().stream().mapToLong(Long::longValue).sum();
-		return new LiveState(ServersView.of(this.directory.instances(BikesvcClient.SERVICE)), this.tally.served(),
-				failed, failures, this.load.perSecond(), connection.elections(), connection.epoch());
+		return new LiveState(ServersView.of(this.directory), this.tally.served(), failed, failures,
+				this.load.perSecond(), connection.elections(), connection.epoch());
 	}
 
 	/**

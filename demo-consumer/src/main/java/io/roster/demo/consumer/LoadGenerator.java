@@ -5,10 +5,14 @@ import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
+import io.roster.coordination.Coordination;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.thread.DaemonThreads;
+import io.roster.discovery.lane.Shares;
 import io.roster.http.problem.ProblemException;
-import lombok.RequiredArgsConstructor;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.context.event.ContextClosedEvent;
@@ -19,9 +23,11 @@ import org.springframework.stereotype.Component;
 /**
  * Generates a small, steady load on bikesvc, so that the demo page has traffic to show. A
  * request is skipped if too many others are still in flight.
+ * <p>
+ * The starter applies the shares of lanes only to incoming requests, so this class
+ * applies them to the requests that it generates.
  */
 @Component
-@RequiredArgsConstructor
 class LoadGenerator {
 
 	static final int MAX_PER_SECOND = 100;
@@ -32,6 +38,10 @@ class LoadGenerator {
 
 	private final AsyncTaskExecutor applicationTaskExecutor;
 
+	private final Mirror shares;
+
+	private final AtomicLong requests = new AtomicLong();
+
 	private final Semaphore inFlight = new Semaphore(MAX_IN_FLIGHT);
 
 	private final ScheduledExecutorService scheduler = Executors
@@ -40,6 +50,12 @@ class LoadGenerator {
 	private @Nullable Future<?> periodicTask;
 
 	private int perSecond;
+
+	LoadGenerator(BikesvcClient bikesvc, AsyncTaskExecutor applicationTaskExecutor, Coordination coordination) {
+		this.bikesvc = bikesvc;
+		this.applicationTaskExecutor = applicationTaskExecutor;
+		this.shares = coordination.mirror(Shares.PATH, MirrorOptions.withData());
+	}
 
 	/**
 	 * Returns the number of requests per second, or 0 if the load is switched off.
@@ -81,7 +97,8 @@ class LoadGenerator {
 
 	private void sendRequest() {
 		try {
-			this.bikesvc.bikes();
+			Shares current = Shares.fromSnapshot(this.shares.snapshot());
+			this.bikesvc.bikes(current.chooseLaneForRequest(this.requests.incrementAndGet()));
 		}
 		catch (ProblemException _) {
 			// The client has already counted the failure for the demo page.
@@ -92,12 +109,13 @@ class LoadGenerator {
 	}
 
 	/**
-	 * Switches the load off permanently, and shuts down the scheduler.
+	 * Switches the load off permanently, and closes the scheduler and the mirror.
 	 */
 	@EventListener(ContextClosedEvent.class)
 	synchronized void stop() {
 		setPerSecond(0);
 		this.scheduler.shutdownNow();
+		this.shares.close();
 	}
 
 }

@@ -23,7 +23,7 @@ class RidesController {
 	@GetMapping("/rides")
 	@Operation(summary = "Asks an instance of bikesvc through the load balancer and returns its answer")
 	JsonNode rides() {
-		return this.bikesvc.bikes();
+		return this.bikesvc.bikes(null);
 	}
 
 }

@@ -20,7 +20,7 @@ class ServersController {
 	@GetMapping("/servers")
 	@Operation(summary = "Shows the instances of bikesvc as this application knows them, without a remote call")
 	ServersView servers() {
-		return ServersView.of(this.directory.instances(BikesvcClient.SERVICE));
+		return ServersView.of(this.directory);
 	}
 
 }

@@ -4,7 +4,6 @@ import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.function.Function;
 
-import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.http.problem.ProblemException;
 import io.swagger.v3.oas.annotations.Operation;
@@ -76,7 +75,7 @@ class SicknessController {
 	}
 
 	private URI uriOf(String id) throws URISyntaxException {
-		for (Instance instance : this.directory.instances(BikesvcClient.SERVICE).instances()) {
+		for (InstanceView instance : ServersView.of(this.directory).allInstances()) {
 			if (instance.id().equals(id) && instance.port() != null) {
 				String scheme = instance.secure() ? "https" : "http";
 				return new URI(scheme, null, instance.address(), instance.port(), "/sickness", null, null);

@@ -4,6 +4,7 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
@@ -20,11 +21,17 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
+import io.roster.discovery.lane.Shares;
 import io.roster.discovery.registration.Registrar;
 import io.roster.ensemble.LocalEnsemble;
+import org.apache.curator.framework.CuratorFramework;
+import org.apache.curator.framework.CuratorFrameworkFactory;
+import org.apache.curator.retry.RetryOneTime;
+import org.apache.zookeeper.CreateMode;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -123,6 +130,37 @@ class ConsumerTests {
 			}
 			assertThat(served).containsOnlyKeys(first.id(), second.id());
 			assertThat(served.values()).allSatisfy((count) -> assertThat(count).isBetween(15, 25));
+		}
+	}
+
+	@Test
+	void aCanaryIsListedAndGetsItsShareOfTheRidesAndOfTheLoad() throws Exception {
+		try (TestBikesvc normal = new TestBikesvc(registrar);
+				TestBikesvc canary = new TestBikesvc(registrar, "bikesvc@canary");
+				CuratorFramework operator = CuratorFrameworkFactory.newClient(ensemble.connectString(),
+						new RetryOneTime(100))) {
+			awaitInstances(1);
+			awaitState((each) -> each.at("/servers/inLanes/0/id").asString("").equals(canary.id()));
+			canary.on("/sickness", (exchange) -> TestBikesvc.send(exchange, 200, "{\"sick\":false}"));
+			assertThat(send("GET", "/servers/" + canary.id() + "/sickness", "").statusCode()).isEqualTo(200);
+			assertThat(json("/rides").path("servedBy").asString()).isEqualTo(normal.id());
+			HttpRequest inLane = HttpRequest.newBuilder(uri("/rides")).header("baggage", "lane=canary").build();
+			Awaitility.await()
+				.atMost(BOUND)
+				.until(() -> this.http.send(inLane, BodyHandlers.ofString()).body().contains(canary.id()));
+
+			operator.start();
+			byte[] half = Shares.NONE.with("canary", BigDecimal.valueOf(50)).toBytes();
+			operator.create().creatingParentsIfNeeded().withMode(CreateMode.EPHEMERAL).forPath(Shares.PATH, half);
+			Awaitility.await()
+				.atMost(BOUND)
+				.until(() -> json("/rides").path("servedBy").asString().equals(canary.id()));
+
+			JsonNode before = awaitState((_) -> true).path("served");
+			send("PUT", "/load", "{\"perSecond\":50}");
+			awaitState((each) -> Stream.of(normal.id(), canary.id())
+				.allMatch((id) -> each.path("served").path(id).asLong(0) >= before.path(id).asLong(0) + 5));
+			stopLoad();
 		}
 	}
 

@@ -22,12 +22,15 @@ final class TestBikesvc implements AutoCloseable {
 	private final Registration registration;
 
 	TestBikesvc(Registrar registrar) throws IOException {
+		this(registrar, "bikesvc");
+	}
+
+	TestBikesvc(Registrar registrar, String name) throws IOException {
 		this.server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
 		this.server.createContext("/bikes", this::answer);
 		this.server.setExecutor(Executors.newCachedThreadPool());
 		this.server.start();
-		this.registration = registrar.register("bikesvc",
-				InstanceData.at("127.0.0.1", this.server.getAddress().getPort()));
+		this.registration = registrar.register(name, InstanceData.at("127.0.0.1", this.server.getAddress().getPort()));
 		this.registration.registered().join();
 	}
 

@@ -73,7 +73,7 @@ class DemoIT {
 						"{\"rider\":\"ben\",\"wait\":\"30s\"}");
 				assertThat(rental.status()).as(rental.body()).isEqualTo(201);
 				changeThePrice(demo, roster);
-				tryALane(demo);
+				tryALane(demo, roster);
 				seeTheRunsOfTheTask(demo, roster);
 				runTheNightlyTaskByHand(roster);
 				stopUnderLoad(demo, third);
@@ -206,7 +206,7 @@ class DemoIT {
 		assertThat(Http.put(load, "{\"perSecond\":0}").status()).isEqualTo(200);
 	}
 
-	private void tryALane(RunningDemo demo) {
+	private void tryALane(RunningDemo demo, InstalledCommand roster) throws Exception {
 		URI rides = demo.uri("demo-consumer", 0, "/rides");
 		Supplier<String> inLane = () -> Http.send(HttpRequest.newBuilder(rides).header("baggage", "lane=anna"))
 			.json()
@@ -221,6 +221,11 @@ class DemoIT {
 			for (int i = 0; i < 10; i++) {
 				assertThat(Http.get(rides).json().path("servedBy").asString()).startsWith("bikesvc0");
 			}
+			URI servers = demo.uri("demo-consumer", 0, "/servers");
+			SOON.until(() -> Http.get(servers).json().at("/inLanes/0/id").asString("").startsWith("bikesvc@anna"));
+			assertThat(roster.output("lanes", "share", "anna", "50%")).contains("50% of the requests");
+			SOON.until(() -> Http.get(rides).json().path("servedBy").asString().startsWith("bikesvc@anna"));
+			roster.output("lanes", "share", "anna", "0%");
 		}
 		assertThat(inLane.get()).startsWith("bikesvc0");
 	}
