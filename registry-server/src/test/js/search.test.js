@@ -56,6 +56,31 @@ test('the spelling of a host does not matter', () => {
   assert.deepEqual(found('[2001:db8:0:0:0:0:0:1]:8080'), ['pay 2001:db8:0:0:0:0:0:1']);
 });
 
+test('an address is found as Java prints it', () => {
+  sendInstances(instance('bikes', '10.0.4.62'), instance('shop', '10.0.4.6'), instance('pay', 'node-1'), instance('mail', '2001:db8::1'));
+  const printed = {
+    'bikes 10.0.4.62': ['/10.0.4.62:8080', '/10.0.4.62', 'other/10.0.4.62:8080', '10.0.4.62:8080', '10.0.4.62/<unresolved>:8080'],
+    'shop 10.0.4.6': ['/10.0.4.6', '10.0.4.6'],
+    'pay node-1': ['node-1/10.9.9.9:8080', 'node-1/<unresolved>:8080'],
+    'mail 2001:db8::1': ['/[2001:db8:0:0:0:0:0:1]:8080', 'other/[2001:db8:0:0:0:0:0:1%eth0]:8080', '/2001:db8:0:0:0:0:0:1'],
+  };
+  for (const [wanted, addresses] of Object.entries(printed)) {
+    for (const text of addresses.flatMap((each) => [each, `"${each}"`, `'${each}',`, `[${each}]`, `(${each});`, each + ','])) {
+      assert.deepEqual(found(text), [wanted], text);
+    }
+  }
+  assert.deepEqual(found('10.0.4.62:8080.'), ['bikes 10.0.4.62']);
+  assert.deepEqual(found('/10.0.4.62:9090'), []);
+});
+
+test('a text with slashes, quotes or brackets is still found as it is', () => {
+  const metadata = { path: '/api/v1', list: '["a","b"],', peer: 'db/<unresolved>:5432' };
+  sendInstances(instance('bikes', '10.0.0.1', { metadata }), instance('pay', '10.0.0.2', { metadata: { version: 'v1' } }));
+  for (const text of [...Object.values(metadata), '"', ',']) {
+    assert.deepEqual(found(text), ['bikes 10.0.0.1'], text);
+  }
+});
+
 test('a client of Eureka is found by its IP address, too', () => {
   sendInstances(instance('bikes', 'node-1', { registeredBy: 'eureka', ipAddress: '10.0.0.1' }));
   assert.deepEqual(found('10.0.0.1:8080'), ['bikes node-1']);

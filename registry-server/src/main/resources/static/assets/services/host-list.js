@@ -150,7 +150,7 @@ function describeCounts(rows) {
 /** The port of an address does not count. */
 function matches({ host, ipAddresses, statusSettings }, words) {
   const authors = statusSettings.flatMap(({ by, reason }) => [by, reason ?? '']);
-  const withoutPorts = words.map((word) => word.replace(/^([^:]+):\d+$/, '$1'));
+  const withoutPorts = words.map((word) => word.map((each) => each.replace(/^([^:]+):\d+$/, '$1')));
   return containsWords([host, ...ipAddresses, ...authors], withoutPorts);
 }
 

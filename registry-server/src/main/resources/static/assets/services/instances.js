@@ -10,7 +10,7 @@ import { takenOutBy } from '../shared/author.js';
 import { isPlanned } from './planned.js';
 import { loadReasons, renderReasons } from './reasons.js';
 import { renderRowMenu } from './row-menu.js';
-import { hostOf, metadataOf, wordsOf } from './search.js';
+import { containsWords, hostOf, metadataOf, wordsOf } from './search.js';
 import { renderStatusButtons } from './status-buttons.js';
 import '../shared/service-messages.js';
 
@@ -206,7 +206,7 @@ function matchingMetadata({ instance }, words) {
   }
   return metadataOf(instance)
     .filter((entry) => !/^(zone|version)=/.test(entry))
-    .filter((entry) => words.some((word) => entry.toLowerCase().includes(word)))
+    .filter((entry) => words.some((word) => containsWords([entry], [word])))
     .join(', ');
 }
 

@@ -45,21 +45,42 @@ export function metadataOf(instance) {
 /** A URL, which a log may have put in quotes or brackets. Group 1 is its host and port. */
 const URL_IN_LOG = /^\W*[a-z][a-z\d+.:-]*:\/\/(?:[^/@]*@)?((?:\[[^\]]+\]|[\w.-]+)(?::\d+)?)/;
 
+/** A socket address as Java prints it: name/address:port. The name and the port are optional. */
+const JAVA_ADDRESS =
+  /^\W*?([\w.-]*)\/(<unresolved>|\d+(?:\.\d+){3}|\[[^\]]+\]|[\da-f]*:[\da-f:]+)(:\d+)?\W*$/;
+
+/** Quotes, brackets, and the punctuation that follows an address in a sentence. */
+const PUNCTUATION = /["'`()[\]{}]|[,;]$|(?<=:\d+\W*)[.:]$/g;
+
+/** Returns the ways to read a word from a log. The console shows [::1]:80 without brackets. */
+function addressesIn(word) {
+  const [, name, address, port = ''] = JAVA_ADDRESS.exec(word) ?? [];
+  if (!address) {
+    return [URL_IN_LOG.exec(word)?.[1] ?? word];
+  }
+  const withoutScope = address.replace(/%[^\]]*/, '');
+  const hosts = [name, withoutScope, normalizeHost(withoutScope)];
+  return hosts.filter(Boolean).map((host) => host + port);
+}
+
 /**
- * Splits a search. Of a URL, only the host and the port count. The console shows an IPv6 address
- * without the brackets of [::1]:80.
+ * Splits a search into words. Each word is an array of spellings, of which one must match: the word
+ * as it was typed, and the addresses in it without punctuation.
  */
 export function wordsOf(text) {
   const words = text.toLowerCase().split(/\s+/).filter(Boolean);
-  return words
-    .map((word) => URL_IN_LOG.exec(word)?.[1] ?? word)
-    .map((word) => word.replace(/^\[(.*:.*)\](?=:\d*$|$)/, '$1'));
+  return words.map((word) => {
+    const addresses = addressesIn(word).map((address) => address.replace(PUNCTUATION, ''));
+    return [...new Set([word, ...addresses])].filter(Boolean);
+  });
 }
+
+const containsWord = (text, word) => word.some((spelling) => text.includes(spelling));
 
 /** Returns whether each word of a search is part of one of the texts, which may be missing. */
 export function containsWords(texts, words) {
   const all = texts.join('\n').toLowerCase();
-  return words.every((word) => all.includes(word));
+  return words.every((word) => containsWord(all, word));
 }
 
 /** Pads the numbers, so that 10.0.0.9 sorts before 10.0.0.10. Faster than a collator. */
@@ -141,7 +162,7 @@ export function prepareSearch() {
 /** Returns whether each word is part of the address, the id or the metadata of an endpoint. */
 export function endpointMatches({ place, instance }, words) {
   const { id, details } = instance ? textsOf(instance) : { id: '', details: place.toLowerCase() };
-  return words.every((word) => details.includes(word) || id.includes(word));
+  return words.every((word) => containsWord(details, word) || containsWord(id, word));
 }
 
 function allInstances() {
@@ -164,13 +185,13 @@ export function instancesOnHost(address) {
  */
 export function searchInstances(text, maxHosts, maxInstances) {
   const words = wordsOf(text);
-  const wantedHost = normalizeHost(words.join(' '));
+  const wantedHosts = words.length === 1 ? words[0].map(normalizeHost).filter(Boolean) : [];
   const hosts = new Map();
   let matches = [];
   for (const instance of allInstances()) {
     const texts = textsOf(instance);
     for (const host of texts.hosts) {
-      if (wantedHost && host.includes(wantedHost)) {
+      if (containsWord(host, wantedHosts)) {
         hosts.set(host, { host, order: texts.order, count: (hosts.get(host)?.count ?? 0) + 1 });
       }
     }
@@ -178,7 +199,7 @@ export function searchInstances(text, maxHosts, maxInstances) {
       matches.push(instance);
     }
   }
-  const exactHost = hosts.has(wantedHost) ? wantedHost : null;
+  const exactHost = wantedHosts.find((host) => hosts.has(host)) ?? null;
   if (exactHost) {
     matches = instancesOnHost(exactHost);
   }
@@ -193,8 +214,8 @@ export function searchInstances(text, maxHosts, maxInstances) {
 
 /** The name of a service only narrows a search. Alone, it finds the service and no instances. */
 export function matchesSearch({ id, service, details }, words) {
-  const isInInstance = (word) => details.includes(word) || id === word;
-  const isInInstanceOrService = (word) => isInInstance(word) || service.includes(word);
+  const isInInstance = (word) => containsWord(details, word) || word.includes(id);
+  const isInInstanceOrService = (word) => isInInstance(word) || containsWord(service, word);
   return words.some(isInInstance) && words.every(isInInstanceOrService);
 }
 
