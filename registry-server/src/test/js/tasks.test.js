@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { afterEach, beforeEach, test } from 'node:test';
 
 import { closeDialog } from 'console/dialog.js';
+import { setLanguage } from 'console/i18n.js';
 import { state } from 'console/store.js';
 import { renderChart } from 'console/tasks/runs.js';
 import * as serviceTasks from 'console/tasks/service-tasks.js';
@@ -80,6 +81,31 @@ test('a failed request keeps the tasks, and says that they are old', async () =>
   await advance(3 * SECOND);
   await refuse(503);
   assert.match(textOf(draw(tasks.view(LIST))), /last known state.*It is broken.*Shop\.mail/);
+});
+
+test('a lost connection is explained in the language of the page, also if it breaks during the answer', async (context) => {
+  context.after(() => setLanguage('en'));
+  tasks.enter(LIST);
+  await answer(task('mail', run('1', 'SUCCEEDED')));
+  globalThis.fetch = () => Promise.reject(new TypeError('Failed to fetch'));
+  await advance(3 * SECOND);
+  assert.deepEqual(textsOf(draw(tasks.view(LIST)), '[role=alert]'), ['This is the last known state of the tasks. The server did not answer.']);
+  setLanguage('zh');
+  globalThis.fetch = async () => new Response(new ReadableStream({ pull: (body) => body.error(new TypeError('network error')) }));
+  await advance(3 * SECOND);
+  assert.deepEqual(textsOf(draw(tasks.view(LIST)), '[role=alert]'), ['以下是任务最后已知的状态。 服务器无响应。']);
+});
+
+test('an action on a task that was just forgotten gives no advice for programmers', async () => {
+  tasks.enter(PAGE);
+  await answerPage([run('1', 'SUCCEEDED')], { pause: { by: 'olga', at: ago(HOUR), reason: 'Repair' } });
+  press('Resume');
+  submit();
+  await advance();
+  const problem = { type: 'urn:roster:problem:not-found', title: 'There is nothing at this path', detail: 'See /swagger-ui.html.' };
+  requests.pop().answer(Response.json(problem, { status: 404 }));
+  await advance();
+  assert.deepEqual(textsOf(form(), '[role=alert]'), ['Not found This item does not exist any more. Somebody may have just removed it.']);
 });
 
 test('an old lock service is named as the cause', async () => {

@@ -1,6 +1,23 @@
 // Client for the server's HTTP API. A failed request throws an ApiError with the server's problem
 // details.
 
+import { addMessages, t } from './i18n.js';
+
+addMessages({
+  en: {
+    'api.silent.title': 'No answer',
+    'api.silent': 'The server did not answer.',
+    'api.missing.title': 'Not found',
+    'api.missing': 'This item does not exist any more. Somebody may have just removed it.',
+  },
+  zh: {
+    'api.silent.title': '无响应',
+    'api.silent': '服务器无响应。',
+    'api.missing.title': '未找到',
+    'api.missing': '该项已不存在，可能刚被其他人移除。',
+  },
+});
+
 const TOKEN_KEY = 'roster.token';
 
 /** Storage key of the URL that ends the session at the issuer. */
@@ -12,15 +29,31 @@ const RENEWAL_KEY = 'roster.renewal';
 /** Delay before a failed renewal is retried. */
 const RENEWAL_RETRY_MS = 10_000;
 
+/** Returns the key of the console's own text, if that of the browser or the server is for programmers. */
+function messageKeyOf(status, { type }) {
+  if (status === 0) {
+    return 'api.silent';
+  }
+  return type === 'urn:roster:problem:not-found' ? 'api.missing' : null;
+}
+
 /** Error for a response other than 2xx. The status is 0 if there was no response. */
 export class ApiError extends Error {
-  constructor(status, problem) {
-    super(problem.detail || problem.title || 'HTTP ' + status);
+  constructor(status, problem = {}) {
+    const key = messageKeyOf(status, problem);
+    super(key ? t(key) : problem.detail || problem.title || 'HTTP ' + status);
+    this.title = key ? t(key + '.title') : problem.title;
     this.status = status;
     this.problem = problem;
     /** Whether the server or ZooKeeper was away, so that the same request may succeed later. */
     this.isTemporary = [0, 502, 503, 504].includes(status);
   }
+}
+
+/** A request that the caller has cancelled keeps its error. One that has timed out has no answer. */
+function failureOf(error, signal) {
+  const isCancelled = signal?.aborted && signal.reason?.name !== 'TimeoutError';
+  return isCancelled ? error : new ApiError(0);
 }
 
 /** The headers that override what the user has chosen about secrets. */
@@ -181,10 +214,7 @@ export async function sendRequest(
       body: file ?? JSON.stringify(body),
     });
   } catch (error) {
-    if (signal?.aborted) {
-      throw error;
-    }
-    throw new ApiError(0, { title: 'No answer', detail: String(error.message) });
+    throw failureOf(error, signal);
   }
   if (!response.ok) {
     // The lock service may reject a user whom this server accepts. The user may also have signed in
@@ -205,8 +235,14 @@ export async function sendRequest(
  * empty.
  */
 export async function callApi(method, path, options) {
-  const response = await sendRequest(method, path, options);
-  const text = await response.text();
+  return readJson(await sendRequest(method, path, options), options?.signal);
+}
+
+/** Returns the parsed body, or null if it is empty. The connection may still break at this point. */
+export async function readJson(response, signal) {
+  const text = await response.text().catch((error) => {
+    throw failureOf(error, signal);
+  });
   return text ? JSON.parse(text) : null;
 }
 

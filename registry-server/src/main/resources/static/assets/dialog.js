@@ -16,7 +16,6 @@ addMessages({
     'dialog.reason': 'Reason (optional)',
     'dialog.needed': 'Reason (required), for the audit trail',
     'dialog.refused': 'The server refused the request',
-    'dialog.silent': 'The server did not answer.',
     'dialog.failed': 'The server did not answer. The change may have been made. Check that ' +
       'before you try again.',
     'dialog.changed': 'Nothing was done, because the state has changed. Check it, and decide again.',
@@ -26,7 +25,6 @@ addMessages({
     'dialog.reason': '原因（选填）',
     'dialog.needed': '原因（必填，写入审计日志）',
     'dialog.refused': '服务器拒绝了请求',
-    'dialog.silent': '服务器无响应。',
     'dialog.failed': '服务器无响应，更改可能已经生效：重试前请先确认。',
     'dialog.changed': '状态已变化，未执行任何操作。请核对后重新决定。',
   },
@@ -97,7 +95,7 @@ addEventListener('hashchange', () => {
 
 function rejectAfter(wait = DEFAULT_TIMEOUT_MS) {
   return new Promise((_, reject) =>
-    setTimeout(() => reject(new ApiError(0, { title: 'No answer' })), wait),
+    setTimeout(() => reject(new ApiError(0)), wait),
   );
 }
 
@@ -163,10 +161,10 @@ export function renderReasonField(required = false) {
 /**
  * Renders an error from the server, or from a check that the console made before sending a request.
  */
-export function renderError(error, withoutAnswer = t('dialog.silent')) {
+export function renderError(error, text = error.message) {
   return html`<div class="note bad" role="alert">
     ${renderErrorTitle(error)}
-    <p>${error.status === 0 ? withoutAnswer : error.message}</p>
+    <p>${text}</p>
   </div>`;
 }
 
@@ -177,14 +175,14 @@ function renderFailure({ error, outcome }) {
       <p>${error.message}</p>
     </div>`;
   }
-  return renderError(error, t(outcome === 'unknown' ? 'dialog.failed' : 'dialog.silent'));
+  return renderError(error, outcome === 'unknown' ? t('dialog.failed') : error.message);
 }
 
 function renderErrorTitle(error) {
   if (error.status === undefined) {
     return nothing;
   }
-  return html`<strong>${error.problem?.title ?? t('dialog.refused')}</strong>`;
+  return html`<strong>${error.title ?? t('dialog.refused')}</strong>`;
 }
 
 export function renderDialog() {

@@ -159,7 +159,7 @@ function onCancel(draft) {
 }
 
 function showError(draft, error) {
-  const isUnanswered = error.status === 0 || error.name === 'TimeoutError';
+  const isUnanswered = error.status === 0;
   draft.error = isUnanswered ? new Error(t('config.undo.unanswered')) : error;
   if (error.line) {
     redrawThen('editor-text', (area) => selectLine(area, error.line));

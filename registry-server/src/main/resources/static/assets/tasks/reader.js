@@ -1,7 +1,7 @@
 // Reads the tasks from the lock service, again and again while a view shows them. The list has no
 // runs, so these are read for each task in sight, and only when that task has changed.
 
-import { apiPath, callApi, sendRequest } from '../api.js';
+import { apiPath, callApi, readJson, sendRequest } from '../api.js';
 import { redraw } from '../store.js';
 
 const POLL_INTERVAL_MS = 3_000;
@@ -71,7 +71,7 @@ export class TaskReader {
   async #readOne(id) {
     try {
       const response = await sendRequest('GET', apiPath`lock-service/tasks/${id}`);
-      const task = await response.json();
+      const task = await readJson(response);
       const runs = new Map([[id, { runs: task.runs ?? [] }]]);
       return { tasks: [task], isStale: response.headers.has('Roster-Stale'), runs };
     } catch (error) {
@@ -84,7 +84,7 @@ export class TaskReader {
 
   async #readAll(inSight) {
     const response = await sendRequest('GET', 'lock-service/tasks?reported=true');
-    const { tasks } = await response.json();
+    const { tasks } = await readJson(response);
     const runs = await Promise.all(inSight(tasks).map((task) => this.#readRuns(task)));
     return { tasks, isStale: response.headers.has('Roster-Stale'), runs: new Map(runs) };
   }
