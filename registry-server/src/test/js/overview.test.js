@@ -24,7 +24,7 @@ const lines = () => findProblems().map(({ tone, text }) => [tone, text]);
 const reason = (cause, instances, detail = null) => ({ cause, instances, detail, since: ago(5 * MINUTE) });
 
 function finding(kind, level, subject, values = {}, text = 'The sentence of the server.') {
-  return { kind, level, subject, arguments: values, text };
+  return { kind, level, subject, arguments: values, text, plural: 'things fail' };
 }
 
 function ofService(kind, level, service, fields) {
@@ -48,6 +48,7 @@ async function loadAs(role, resources) {
 }
 
 beforeEach(async () => {
+  setLanguage('en');
   events.reset();
   await loadAs('operator', { access: { findings: [] } });
 });
@@ -66,11 +67,12 @@ test('the overview is calm only while it has all findings of the server', () => 
 
 test("a kind without a message keeps the server's sentence, with a local time and the tone of its level", () => {
   const since = ago(MINUTE);
-  sendFindings(...['CRITICAL', 'WARNING', 'NOTICE', 'PLANNED'].map((level) => finding('new', level, '', { since }, `Since ${since}.`)));
-  assert.deepEqual(lines(), [RED, YELLOW, GREY, ''].map((tone) => [tone, 'Since 11:59:00.']));
+  sendFindings(...['CRITICAL', 'WARNING', 'NOTICE', 'PLANNED'].map((level) => ({ ...finding('new', level, '', { since }, `Since ${since}.`), detail: 'Why.' })));
+  assert.deepEqual(lines(), [RED, YELLOW, GREY, ''].map((tone) => [tone, 'Since 11:59:00. Why.']));
 });
 
-test('a finding about a service says how many instances have failed, and why', () => {
+test('the translation of a finding about a service says how many instances have failed, and why', () => {
+  setLanguage('zh');
   sendFindings(
     ofService('down', 'CRITICAL', 'bikes', { reason: reason('DIED', 1, 'EXPIRED'), died: 1 }),
     ofService('down', 'CRITICAL', 'mail', { registered: 1 }),
@@ -79,26 +81,21 @@ test('a finding about a service says how many instances have failed, and why', (
     ofService('reduced', 'NOTICE', 'maps', { registered: 9, up: 9, reason: reason('LEFT', 1) }),
   );
   assert.deepEqual(lines(), [
-    [RED, 'bikes: 0 up since 11:55. The service has lost its last instance (session ended).'],
-    [RED, 'mail: 0 of 1 instance up.'],
-    [YELLOW, 'pay: 2 of 3 instances fail their health check (status 503).'],
-    [YELLOW, 'shop: 3 of 6 instances are down or have died; 2 have died.'],
-    [GREY, 'maps: 1 of 10 instances has stopped or died.'],
+    [RED, 'bikes：自 11:55 起无可用实例（会话结束）。'],
+    [RED, 'mail：无可用实例（共 1 个）。'],
+    [YELLOW, 'pay：3 个实例中有 2 个健康检查失败（状态码 503）。'],
+    [YELLOW, 'shop：6 个实例中有 3 个不可用，其中 2 个异常下线。'],
+    [GREY, 'maps：10 个实例中有 1 个已停止或异常下线。'],
   ]);
   assert.equal(findProblems()[0].href, '#/services/bikes');
 });
 
 test('a large outage names the worst services, and counts all others', () => {
   sendFindings(...[...'abcdefgh'].map((name) => ofService('down', 'CRITICAL', name)));
-  assert.deepEqual(texts(), [
-    'a: no instance is up.',
-    'b: no instance is up.',
-    'c: no instance is up.',
-    '5 more services have no instance up: d, e, f, and 2 more',
-  ]);
+  assert.deepEqual(texts(), [...Array(3).fill('The sentence of the server.'), '5 more things fail: d, e, f, and 2 more']);
 });
 
-test('each kind fills all placeholders of its message, in both languages', () => {
+test("each kind has the server's words in English, and fills all placeholders in Chinese", () => {
   const since = ago(5 * MINUTE);
   const report = { service: 'pay', address: 'a:1', failedPercent: 75, ejectedBy: 3, callers: 4, applications: ['shop'], reason: '500', since };
   const kinds = {
@@ -134,6 +131,7 @@ test('each kind fills all placeholders of its message, in both languages', () =>
     for (const count of [1, 6]) {
       sendFindings(...Array(count).fill(finding(kind, 'WARNING', 'pay', values)));
       setLanguage('en');
+      assert.match(texts()[0], /^(The sentence of the server\.$|6 things fail: )/, kind);
       assert.doesNotMatch(texts().join(), /[{}]|undefined|NaN|attention\./, kind);
       setLanguage('zh');
       assert.doesNotMatch(texts().join(), /[{}]|undefined|NaN|attention\./, kind);
@@ -142,7 +140,8 @@ test('each kind fills all placeholders of its message, in both languages', () =>
   }
 });
 
-test('the warning about a task names its cause', () => {
+test('the translation of a warning about a task names its cause', () => {
+  setLanguage('zh');
   const about = (kind, name, values) => finding(kind, 'WARNING', name, { id: name, since: ago(MINUTE), ...values });
   sendFindings(
     about('task-missed', 'a', { cause: 'HANGING', instance: 'pay@one:1' }),
@@ -151,10 +150,10 @@ test('the warning about a task names its cause', () => {
     about('task-failed', 'd', { lost: false, reason: 'ROLLED_BACK', instance: 'pay@one:1' }),
   );
   assert.deepEqual(texts(), [
-    'The task a has been running on pay@one:1 since 11:59:00, and is blocking its later runs. If it hangs, stop the run.',
-    'The task b has had no successful run since 11:59:00. It was skipped. The lock was held by pay@two:2.',
-    'The task c was stopped by an operator in its run of 11:59:00, on pay@one:1. The method was not interrupted, so its work may continue without the lock.',
-    'The task d has rolled back its transaction in its run of 11:59:00, on pay@one:1.',
+    '任务 a 自 11:59:00 起一直在 pay@one:1 上执行，阻塞了后续执行。如已卡住，请停止本次执行。',
+    '任务 b 自 11:59:00 起没有成功执行过，执行被跳过。锁被 pay@two:2 占用。',
+    '任务 c 于 11:59:00 在 pay@one:1 上执行时被操作员停止。方法未被中断，可能仍在无锁状态下继续执行。',
+    '任务 d 于 11:59:00 在 pay@one:1 上执行时回滚了事务。',
   ]);
 });
 
@@ -163,7 +162,7 @@ test('a drained host is one line, and a drained instance beside a working one is
   const kernel = { reason: 'kernel', wholeHost: '10.0.0.1' };
   sendFindings(out('bikes', '10.0.0.1:8080', kernel), out('pay', '10.0.0.1:8080', kernel), out('bikes', '10.0.0.2:8080'));
   assert.deepEqual(texts(), [
-    'bikes 10.0.0.2:8080: draining since 11:59:00, by anna (no reason given).',
+    'The sentence of the server.',
     'Host 10.0.0.1 is drained: kernel',
   ]);
 });
@@ -173,10 +172,6 @@ test('a long wait links to its lock, or to the locks of its holder', () => {
     finding('wait', 'WARNING', 'ben', { locks: ['prices', 'stock'], spanMs: 9 * MINUTE }),
     finding('wait', 'WARNING', 'anna', { locks: ['orders%2F7'], spanMs: 2 * MINUTE }),
   );
-  assert.deepEqual(texts(), [
-    'ben holds 2 locks that others wait for, the longest for 9 min.',
-    'anna holds orders/7. Others have waited for it for 2 min.',
-  ]);
   assert.deepEqual(findProblems().map(({ href }) => href), ['#/locks?q=ben', '#/locks/orders%2F7']);
 });
 
@@ -195,7 +190,7 @@ test('a lost quorum is a notice for an hour after its return', async () => {
 test('refused values are counted by the server, which lists only the first', () => {
   const refused = (key, deleted) => finding('refused', 'WARNING', 'pay', { key, deleted, instances: 2, total: 40 });
   sendFindings(refused('fee', false), refused('tax', true));
-  assert.deepEqual(texts(), ['Instances refuse 40 changes of the configuration: pay: fee, pay: the deletion of tax, and 38 more']);
+  assert.deepEqual(texts(), ['40 things fail: pay: fee, pay: the deletion of tax, and 38 more']);
 });
 
 test('only operators see that access is not protected', async () => {

@@ -43,21 +43,6 @@ addMessages({
     'calls.accepted': 'no ejection reported',
     'calls.cutoff': 'cut off',
     'calls.nobody': 'has reached no other instance for {span}',
-    'attention.failure': 'About {failedPercent}% of the requests to {service} fail: {reason} for ' +
-      '{span}. Affected callers: {applications}.',
-    'attention.failure.many': 'Requests to {count} more services fail:',
-    'attention.sick': '{name} is up, but fails: {reason} for {span}. Ejected by {ejectedBy} of ' +
-      '{callers} {callers|caller|callers}: {applications}.',
-    'attention.sick.many': '{count} instances are up, but most callers have ejected them:',
-    'attention.cutoff': '{name} is cut off: for {span}, it has reached none of the instances ' +
-      'that it calls.',
-    'attention.cutoff.many': '{count} callers are cut off, and reach no instance:',
-    'attention.failing': 'Requests to {name} fail at an instance that cannot be ejected. ' +
-      'Affected callers: {callers}.',
-    'attention.failing.many': 'Requests to {count} services fail, and no more instances can be ' +
-      'ejected:',
-    'attention.missing': '{name} is called, but has no instance. Affected callers: {callers}.',
-    'attention.missing.many': '{count} services are called, but have no instance:',
   },
   zh: {
     'calls.title': '调用关系',

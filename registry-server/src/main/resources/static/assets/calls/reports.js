@@ -3,6 +3,7 @@
 import { html, nothing } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
 import { parseLaneName, liveData } from '../model.js';
+import { findingsAbout, sentenceOf } from '../shared/findings.js';
 import './messages.js';
 
 const STATES = ['NO_INSTANCE', 'FAILING', 'EJECTED', 'WELL'];
@@ -90,11 +91,12 @@ export function describeCallProblem(service, instanceCount) {
 
 /** Returns the note for the page of a failing service. */
 export function renderFailureNote(service) {
-  const failure = liveData.calls.failures.get(service);
+  const [failure] = findingsAbout(service, 'failure');
   if (!failure) {
     return nothing;
   }
-  return html`<p class="note bad failure">${t('attention.failure', messageValues(failure))}</p>`;
+  const text = sentenceOf(failure, messageValues(failure.arguments.report));
+  return html`<p class="note bad failure">${text}</p>`;
 }
 
 /** Renders what callers report about an instance, for display beside its status. */

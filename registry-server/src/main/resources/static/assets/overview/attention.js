@@ -1,5 +1,5 @@
-// Translates the server's findings into the lines of the overview. Similar findings are combined
-// into one line.
+// Turns the server's findings into the lines of the overview. Similar findings are combined into
+// one line. The English sentences are the server's.
 
 import { callApi } from '../api.js';
 import { addMessages, formatDuration, t, formatTime } from '../i18n.js';
@@ -10,7 +10,7 @@ import { displayLockName, liveData } from '../model.js';
 import { joinNames, messageValues } from '../calls/reports.js';
 import { principalName } from '../shared/author.js';
 import { ensembleFindings } from '../shared/ensemble-findings.js';
-import { TONES } from '../shared/findings.js';
+import { englishOf, sentenceOf, TONES } from '../shared/findings.js';
 import { describeReason } from '../tasks/runs.js';
 import { describeOpenAccess } from './access.js';
 import { describeLimit } from './limits.js';
@@ -19,84 +19,22 @@ import '../shared/ensemble-messages.js';
 
 addMessages({
   en: {
-    'attention.stale': 'ZooKeeper has not answered for {span}. The console shows the last known ' +
-      'state.',
     'attention.outage': 'The ensemble had no quorum from {from} to {to}. ZooKeeper could store no ' +
       'changes in that time.',
-    'attention.even': 'ZooKeeper has {count} voting members, but survives no more failures than ' +
-      'with {fewer}. Use an odd number of members.',
-    'attention.suspects': '{name}: {suspects} instances may be gone. They left ZooKeeper at the ' +
-      'same time, which can be a network fault, so Roster still lists them.',
-    'attention.suspects.many': '{count} services have instances that may be gone:',
-    'attention.flapping': '{name} comes and goes: it left {times} times since {at} ({why}).',
-    'attention.flapping.many': '{count} instances leave and return again and again:',
-    'attention.out': '{name}: {status} since {at}, by {by} ({why}).',
-    'attention.out.many': 'Operators have stopped the requests to {count} instances:',
     'attention.host': 'Host {name} is {state}: {why}',
     'attention.host.drained': 'drained',
     'attention.host.out': 'out of service',
     'attention.host.many': 'Operators have stopped the requests to {count} hosts:',
-    'attention.nolocks': 'The lock service does not answer: {reason}',
-    'attention.wait': '{name} holds {count} locks that others wait for, the longest for {span}.',
-    'attention.wait.one': '{name} holds {lock}. Others have waited for it for {span}.',
-    'attention.wait.many': '{count} more owners hold locks that others wait for:',
     'attention.locks': '{count} locks',
-    'attention.deadlock': 'Deadlock: {name} wait for each other.',
-    'attention.deadlock.many': '{count} deadlocks:',
-    'attention.task-failed': 'The task {name} {outcome} in its run of {at}, on {instance}.{remark}',
-    'attention.task-failed.many': '{count} more tasks have failed:',
-    'attention.task-overdue': 'The task {name} was due at {at}, and no instance has started it.',
-    'attention.task-overdue.many': '{count} tasks were due, and no instance has started them:',
-    'attention.task-long': 'The task {name} has been running since {at}, and its next due time ' +
-      'has passed.',
-    'attention.task-long.many': '{count} tasks still run, and their next due time has passed:',
-    'attention.task-missed': 'The task {name} {state}',
-    'attention.task-missed.many': '{count} more tasks are not getting done:',
-    'attention.task-paused': 'The task {name} has been paused since {at}, by {by}: {reason}',
-    'attention.task-paused.many': '{count} tasks are paused:',
     'attention.task': '{name} of {application}',
-    'attention.task.HANGING': 'has been running{place} since {at}, and is blocking its later ' +
-      'runs. If it hangs, stop the run.',
-    'attention.task.place': ' on {instance}',
-    'attention.task.SKIPPED': 'has had no successful run since {at}. It was skipped. {why}',
-    'attention.task.NOT_STARTED': 'has had no successful run since {at}. No instance has started ' +
-      'it. Another task may be blocking the scheduler’s thread.',
-    'attention.task.MAX_HOLD': 'has exceeded its maxHold',
-    'attention.task.REVOKED': 'was stopped by an operator',
-    'attention.task.ROLLED_BACK': 'has rolled back its transaction',
-    'attention.task.continues': ' The method was not interrupted, so its work may continue ' +
-      'without the lock.',
-    'attention.task.threw': 'has failed with {exception}',
-    'attention.task.failed': 'has failed',
-    'attention.task.lost': 'has lost its lease',
     'attention.more': 'and {count} more',
-    'attention.refused': '{name} is refused by {instances} {instances|instance|instances}: ' +
-      '{reason}',
-    'attention.refused.many': 'Instances refuse {count} changes of the configuration:',
-    'attention.missed': '{name}: {count} {count|instance has|instances have} started without ' +
-      'stored values, and may still use other ones for {keys}. Restart {instances}.',
-    'attention.missed.many': '{count} more applications have started without stored values, and ' +
-      'need a restart:',
-    'attention.missed.more': '{names} and {more} more',
-    'attention.missed.unnamed': '{count|it|them}',
     'attention.value': '{application}: {key}',
     'attention.deletion': '{application}: the deletion of {key}',
-    'attention.reserve': '{name} lives on its reserve in {centre}: no instance is up here, so its ' +
-      'requests go to that data centre.',
-    'attention.reserve.many': '{count} services have no instance up here, so their requests go ' +
-      'to another data centre:',
-    'attention.centre': 'The list of reserve instances from the data centre {name} has not been ' +
-      'updated since {at}. Roster keeps the last list.',
-    'attention.centre.many': 'The reserve instances from {count} data centres are not updated:',
-    'attention.share': 'The lane {name} has a share of {percent}%, and no instance is up in it.',
-    'attention.share.many': '{count} lanes have a share, and no instance is up in them:',
-    'attention.import': 'The import of {name} fails: {reason}. Roster keeps the instances that ' +
-      'it imported last.',
-    'attention.import.many': '{count} imports from other registries fail:',
     'attention.source': '{service} from {url}',
     'attention.source.all': 'all services from {url}',
   },
   zh: {
+    'attention.ensemble': '{text}',
     'attention.unloaded': '本服务器尚未从 ZooKeeper 读取数据，服务和锁的状态未知。',
     'attention.unread': '部分状态未知：{text}',
     'attention.stale': 'ZooKeeper 已 {span} 无响应。控制台显示最后已知的状态。',
@@ -114,7 +52,8 @@ addMessages({
     'attention.host.drained': '已排空',
     'attention.host.out': '已摘除流量',
     'attention.host.many': '{count} 台主机已由操作员摘除：',
-    'attention.nolocks': '锁服务无响应：{reason}',
+    'attention.locks-gone': '锁服务无响应：{reason}',
+    'attention.nolocks': '无法读取锁的状态：{reason}',
     'attention.wait': '{name} 占用 {count} 把锁，他人最长已等 {span}。',
     'attention.wait.one': '{name} 占用 {lock}，他人已等 {span}。',
     'attention.wait.many': '另有 {count} 个持有者占用着他人正在等待的锁：',
@@ -177,13 +116,13 @@ const MAX_NAMED_ITEMS = 3;
 const SHOWN_ELSEWHERE = ['ejected', 'no-lock-service'];
 
 const ofService = (values) => ({ view: 'services', values });
-const ofLocks = { view: 'locks', message: 'nolocks', values: () => ({ href: link('locks') }) };
+const ofLocks = { view: 'locks', values: () => ({ href: link('locks') }) };
 const withCallers = ({ callers }) => ({ callers: joinNames(callers), note: joinNames(callers) });
 
 /**
  * How the overview shows each kind. The message 'attention.KIND' gets the arguments, the subject as
  * {name}, and the result of values(). The link leads to the subject in the view, or to a page of the
- * manual. A kind that is missing here or has no message keeps the server's sentence.
+ * manual. Without a message, as in English, the line has the server's sentence.
  */
 const KINDS = {
   ensemble: { view: 'ensemble', values: describeEnsemble },
@@ -291,21 +230,20 @@ export function findProblems() {
 
 /** Returns the lines for the findings of one kind and level. */
 function describeSeries(findings) {
-  const { kind, level } = findings[0];
-  const { view, manualPage, apart, message = kind } = KINDS[kind] ?? {};
-  const key = 'attention.' + message;
+  const { kind, level, plural } = findings[0];
+  const { view, manualPage, apart } = KINDS[kind] ?? {};
   const items = findings.map(toItem);
   const toLine = (item, index) => ({
     kind: [kind, level, index].join(' '),
     tone: TONES[level],
-    text: t(key) === key ? item.english : t(key, item),
+    text: sentenceOf(findings[index], item),
     href: item.href,
     manualPage,
   });
   // The server lists only the first findings of some kinds.
   const total = items[0].total ?? items.length;
   const separate = apart ? MAX_APART : 0;
-  if (total <= separate + 1 || t(key + '.many') === key + '.many') {
+  if (total <= separate + 1 || !plural || !view) {
     return items.map(toLine);
   }
   const count = total - separate;
@@ -315,7 +253,9 @@ function describeSeries(findings) {
   if (count > names.length) {
     names.push(t('attention.more', { count: count - names.length }));
   }
-  const text = t(key + '.many', { count }) + ' ' + names.join(t('list.and'));
+  const key = `attention.${kind}.many`;
+  const english = `${count} ${apart ? 'more ' : ''}${plural}:`;
+  const text = (t(key) === key ? english : t(key, { count })) + ' ' + names.join(t('list.and'));
   return [
     ...items.slice(0, separate).map(toLine),
     { kind, tone: TONES[level], text, href: link(view) },
@@ -323,18 +263,18 @@ function describeSeries(findings) {
 }
 
 /** Returns the values for the message of a finding, with its link. */
-function toItem({ kind, level, subject, arguments: given, text, detail }) {
+function toItem(finding) {
+  const { kind, level, subject, arguments: given } = finding;
   const { view, values } = KINDS[kind] ?? {};
-  const at = given.since && formatTime(given.since);
   const item = {
     ...given,
     name: subject,
-    text: [at ? text.replace(given.since, at) : text, detail].filter(Boolean).join(' '),
-    at,
+    text: englishOf(finding),
+    at: given.since && formatTime(given.since),
     span: formatDuration(given.spanMs ?? 0),
     href: view && link(view, subject ? [subject] : []),
   };
-  return { ...item, english: item.text, ...values?.(item, level) };
+  return { ...item, ...values?.(item, level) };
 }
 
 /** Replaces the findings about the instances of a host that is taken out with one finding. */

@@ -1,51 +1,11 @@
-// Describes a limit that is nearly reached, and what to do about it.
+// Translates the server's finding about a limit that is nearly reached.
 
 import { addMessages, t } from '../i18n.js';
 
 addMessages({
-  en: {
-    'attention.limit.total': '{used} of {max} {resource} are in use ({percent}%).',
-    'attention.limit.share': 'The principal {principal} uses {used} of {max} {resource} ' +
-      '({percent}%).',
-    'attention.limit.effect': ' At the limit, further requests fail. {remedy}',
-    'attention.limit.setting': ' The limit depends on {setting}.',
-    'attention.limit.of.heap': 'bytes of heap at one replica of {subject}',
-    'attention.limit.of.locks': 'locks',
-    'attention.limit.of.lock-names': 'bytes for the names of locks',
-    'attention.limit.of.lock-waiters': 'places for waiters of the lock {subject}',
-    'attention.limit.of.lock-queue': 'places for holders and waiters of the lock {subject}',
-    'attention.limit.of.lock-sequence': 'sequence numbers of the lock {subject}',
-    'attention.limit.of.tasks': 'places for scheduled tasks',
-    'attention.limit.of.open-requests': 'streams and waiting calls at one replica of {subject}',
-    'attention.limit.of.registration-names': 'bytes for the names of registrations over HTTP',
-    'attention.limit.of.registration-data': 'bytes for the data of registrations over HTTP',
-    'attention.limit.of.registration-heap': 'bytes of heap for registrations over HTTP',
-    'attention.limit.of.config-memory': 'bytes of heap for configuration',
-    'attention.limit.of.reserve-names': 'bytes for the names of reserve instances',
-    'attention.limit.of.reserve-data': 'bytes for the data of reserve instances',
-    'attention.limit.of.instance-names': 'bytes for the names of local and reserve instances',
-    'attention.limit.of.znode-names': 'bytes for the names of the znodes in {subject}',
-    'attention.limit.of.zookeeper-connections': 'connections to ZooKeeper ({subject})',
-    'attention.limit.do.heap': 'Add memory. The server exits when its heap is exhausted.',
-    'attention.limit.do.locks': 'Release locks, or shorten their TTL.',
-    'attention.limit.do.lock-names': 'Use fewer locks, or shorter names.',
-    'attention.limit.do.lock-waiters': 'Find the slow holder.',
-    'attention.limit.do.lock-queue': 'Split the lock.',
-    'attention.limit.do.lock-sequence': 'Pause the clients of the lock until its queue is empty.',
-    'attention.limit.do.tasks': 'Forget tasks that no longer run.',
-    'attention.limit.do.open-requests': 'Add replicas or memory, or use more keys.',
-    'attention.limit.do.registration-names': 'Remove unused registrations.',
-    'attention.limit.do.registration-data': 'Remove unused registrations.',
-    'attention.limit.do.registration-heap': 'Remove unused registrations, or add memory.',
-    'attention.limit.do.config-memory': 'Delete or shorten values, or add memory.',
-    'attention.limit.do.reserve-names': 'Import fewer services.',
-    'attention.limit.do.reserve-data': 'Import fewer services.',
-    'attention.limit.do.instance-names': 'Import fewer services.',
-    'attention.limit.do.znode-names': 'Register by service, split a large service, or raise ' +
-      'jute.maxbuffer everywhere.',
-    'attention.limit.do.zookeeper-connections': 'Raise maxClientCnxns, or use more addresses.',
-  },
+  en: {},
   zh: {
+    'attention.limit': '{text}',
     'attention.limit.total': '{resource}已达上限的 {percent}%（{used}/{max}）。',
     'attention.limit.share': '账号 {principal} 占用的{resource}已达其配额的 {percent}%（{used}/{max}）。',
     'attention.limit.effect': '达到上限后，新的请求将失败。{remedy}',
@@ -93,7 +53,7 @@ export function describeLimit(usage) {
   const key = 'attention.limit.of.' + usage.limit;
   const resource = t(key, usage);
   if (resource === key) {
-    // The server has another version than this console.
+    // The language is English, or the server has another version than this console.
     return usage.text;
   }
   const percent = Math.floor((usage.used * 100) / Math.max(1, usage.max));

@@ -7,7 +7,6 @@ import { state } from '../store.js';
 import { link } from '../router.js';
 import {
   endpointsOf,
-  flappingEndpoints,
   parseLaneName,
   recentDepartures,
   vanishedServices,
@@ -35,6 +34,7 @@ import { loadStepActivity } from '../config/step-activity.js';
 import * as config from '../config/service-config.js';
 import * as locks from '../locks/service-locks.js';
 import * as tasks from '../tasks/service-tasks.js';
+import { findingsAbout, sentenceOf } from '../shared/findings.js';
 import '../shared/service-messages.js';
 
 addMessages({
@@ -132,7 +132,9 @@ export function view({ parts: [name, place], query }) {
       ${renderConditionPill(name, endpoints, place)}${problemPill}${renderReservePills(name)}
     </h1>
     ${place ? nothing : renderFailureNote(name)} ${renderReserveNotes(name)}
-    ${flappingEndpoints(name).filter(isHere).map(renderFlappingNote)}
+    ${findingsAbout(name, 'flapping')
+      .filter((finding) => isHere(finding.arguments))
+      .map(renderFlappingNote)}
     ${place ? renderAddress(name, endpoints, place) : renderTabs(name, endpoints, query)}`;
 }
 
@@ -213,8 +215,9 @@ function troubleFirst(rows) {
   return rows.toSorted((a, b) => isTroubled(b) - isTroubled(a));
 }
 
-function renderFlappingNote(endpoint) {
-  const message = t('attention.flapping', {
+function renderFlappingNote(finding) {
+  const endpoint = finding.arguments;
+  const message = sentenceOf(finding, {
     name: endpoint.place,
     times: endpoint.times,
     at: formatTime(endpoint.since),

@@ -60,7 +60,7 @@ function conditionsOf({ instance, lastWarning }) {
 function renderWarnings(place, status, { isDone, author, lastWarning }) {
   const warnings = [
     isDone && t('instance.already', { place, status: t('status.' + status) }),
-    author && t('attention.out', { name: place, ...author }),
+    author && t('instance.setby', { place, ...author }),
     lastWarning,
   ];
   return warnings.filter(Boolean).map((warning) => html`<p class="note warn">${warning}</p>`);

@@ -1,5 +1,7 @@
-// Takes colours from the server's list of findings. The console judges nothing of that list again.
+// Takes colours and English sentences from the server's list of findings. The console judges
+// nothing of that list again.
 
+import { formatTime, t } from '../i18n.js';
 import { liveData } from '../model.js';
 
 /** The tone of each level. What operators have done on purpose has none. */
@@ -8,6 +10,18 @@ export const TONES = { CRITICAL: 'bad', WARNING: 'warn', NOTICE: 'notice', PLANN
 /** Returns the findings of some kinds about a subject, the worst first. */
 export function findingsAbout(subject, ...kinds) {
   return liveData.findingsBySubject.get(subject)?.filter(({ kind }) => kinds.includes(kind)) ?? [];
+}
+
+/** Returns the server's sentences, with the local time. */
+export function englishOf({ arguments: { since }, text, detail }) {
+  const local = since ? text.replace(since, formatTime(since)) : text;
+  return detail ? local + ' ' + detail : local;
+}
+
+/** Returns the message 'attention.KIND' with the values, or else the server's sentences. */
+export function sentenceOf(finding, values) {
+  const key = 'attention.' + finding.kind;
+  return t(key) === key ? englishOf(finding) : t(key, values);
 }
 
 /** Returns the tone of a pill for a finding, if there is one. A pill without a tone is grey. */

@@ -22,25 +22,13 @@ record Finding(String level, ProblemMessage message) {
 	/** The number of findings of one kind that are listed. */
 	private static final int MAX_LISTED = 5;
 
-	/** What follows "3 more" in the line that counts the other findings of a kind. */
-	private static final Map<String, String> OTHERS = Map.of("degraded",
-			"services are partly down. See: roster services", "reduced",
-			"services lack a few instances. See: roster services", "flapping",
-			"instances come and go. See: roster events", "out", "instances are taken out. See: roster services",
-			"failure", "services fail. See the console", "sick",
-			"instances are ejected by most callers. See the console", "wait",
-			"owners hold locks that others wait for. See: roster locks", "refused",
-			"values are refused. See: roster config get APPLICATION", "missed",
-			"applications have started without stored values. See the console", "task-failed",
-			"tasks have failed. See: roster tasks");
-
 	static Finding of(String level, String text) {
 		return new Finding(level, new ProblemMessage(text, null));
 	}
 
 	/**
 	 * Converts the server's list, and replaces the end of a long series of one kind with
-	 * a count. Each problem of ZooKeeper and each service that is down stays.
+	 * a count. Each service that is down stays, and so does a kind without a plural.
 	 */
 	static List<Finding> fold(List<JsonObject> listed) {
 		Map<List<String>, List<JsonObject>> series = new LinkedHashMap<>();
@@ -50,17 +38,19 @@ record Finding(String level, ProblemMessage message) {
 		}
 		List<Finding> findings = new ArrayList<>();
 		series.forEach((key, all) -> {
-			String kind = key.get(1);
+			JsonObject first = all.getFirst();
+			String plural = first.getString("plural");
 			// The server lists only the first findings of some kinds.
-			int total = argumentsOf(all.getFirst()).getInt("total", all.size());
+			int total = argumentsOf(first).getInt("total", all.size());
 			// A line that counts one further finding would be no shorter than the
 			// finding.
-			boolean isWhole = total <= MAX_LISTED + 1 || kind.equals("down") || kind.equals("ensemble");
+			boolean isWhole = total <= MAX_LISTED + 1 || plural == null || key.get(1).equals("down");
 			int shown = isWhole ? all.size() : Math.min(MAX_LISTED, all.size());
 			all.subList(0, shown).forEach((each) -> findings.add(parse(each)));
-			if (total > shown) {
-				String others = OTHERS.getOrDefault(kind, "findings of this kind. See the console");
-				findings.add(of(key.get(0), (total - shown) + " more " + others));
+			if (total > shown && plural != null) {
+				String command = first.getString("command");
+				String see = (command != null) ? "See: " + command : "See the console";
+				findings.add(of(key.get(0), "%d more %s. %s".formatted(total - shown, plural, see)));
 			}
 		});
 		return findings;

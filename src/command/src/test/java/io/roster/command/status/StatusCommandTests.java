@@ -54,14 +54,19 @@ class StatusCommandTests {
 	}
 
 	@ParameterizedTest
-	@CsvSource({ "down, 8, 8, ! s7", "degraded, 6, 6, ! s5", "degraded, 8, 8, ! 3 more services are partly down.",
-			"refused, 8, 40, ! 35 more values are refused.", "new, 7, 7, ! 2 more findings of this kind." })
-	void theEndOfALongSeriesIsCounted(String kind, int listed, int total, String lastLine) {
+	@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+			down     | 8 | 8  | 'plural':'are down'                     | ! s7
+			degraded | 6 | 6  | 'plural':'fail'                         | ! s5
+			degraded | 8 | 8  | 'plural':'fail','command':'roster list' | ! 3 more fail. See: roster list
+			refused  | 8 | 40 | 'plural':'are refused'                  | ! 35 more are refused. See the console
+			ensemble | 7 | 7  | 'subject':''                            | ! s6
+			""")
+	void theEndOfALongSeriesIsCounted(String kind, int listed, int total, String fields, String lastLine) {
 		list(IntStream.range(0, listed)
-			.mapToObj((i) -> "{'kind':'%s','level':'NOTICE','text':'s%d','arguments':{'total':%d}}".formatted(kind, i,
-					total))
+			.mapToObj((i) -> "{'kind':'%s','level':'NOTICE','text':'s%d','arguments':{'total':%d},%s}".formatted(kind,
+					i, total, fields))
 			.collect(Collectors.joining(",")));
-		assertThat(this.server.run("status").lines()).last().asString().startsWith(lastLine);
+		assertThat(this.server.run("status").lines()).endsWith(lastLine);
 	}
 
 	@Test

@@ -47,7 +47,7 @@ class CallGraphIT {
 		assertThat(console.main().locator(".graph .call:has(.sign) title")).hasText(new String[] {
 				"consumer calls bikesvc: called instance ejected", "gateway calls bikesvc: called instance ejected" });
 		attention(console).locator("li")
-			.filter(new Locator.FilterOptions().setHasText("bikesvc 127.0.0.1:8082 is up, but fails: status 500 for"))
+			.filter(new Locator.FilterOptions().setHasText("bikesvc 127.0.0.1:8082 is UP, but fails: status 500 since"))
 			.locator("a")
 			.press("Enter");
 		assertThat(console.row(":8082")).containsText("ejected by 3 of 3");
@@ -89,7 +89,7 @@ class CallGraphIT {
 		scene.report("stock", 8050, call("bikesvc"), call("stock"));
 		assertThat(attention(console)).containsText("bikesvc 127.0.0.1:8081 is cut off");
 		assertThat(attention(console))
-			.containsText("invoice is called, but has no instance. Affected callers: billing.");
+			.containsText("\"invoice\" is called, but has no instance. Affected callers: billing.");
 		assertThat(attention(console)).containsText("Requests to accounts fail");
 		assertThat(attention(console)).not().containsText(":8082");
 		assertThat(console.main().locator(".graph .call")).hasCount(11);
@@ -144,8 +144,8 @@ class CallGraphIT {
 		}
 		console.show("overview");
 		Locator first = attention(console).locator("li").first();
-		assertThat(first).containsText("About 75% of the requests to " + service + " fail: status 500 for");
-		assertThat(first).containsText("world-101 and at least 18 more.");
+		assertThat(first).containsText("About 75% of the requests to " + service + " fail: status 500 since");
+		assertThat(first).containsText("world-100 and at least 19 more.");
 		assertThat(attention(phone).locator("li").first()).containsText("的请求约 75% 失败：状态码 500");
 		for (ConsolePage page : new ConsolePage[] { console, phone }) {
 			assertThat(page.main().locator(".graph [aria-current] strong")).hasText(service);

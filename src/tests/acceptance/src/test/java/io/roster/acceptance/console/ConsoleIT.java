@@ -226,7 +226,7 @@ class ConsoleIT implements LockScenes, ServiceScenes {
 			kill("lock-service", 0);
 			assertThat(console.text("The lock service does not answer.")).isVisible();
 			console.page().getByRole(AriaRole.LINK, named("Overview")).click();
-			assertThat(console.main().locator("ul.attention")).containsText("The lock service does not answer");
+			assertThat(console.main().locator("ul.attention")).containsText("The lock service does not work");
 			console.page().goBack();
 			RunningApplication again = RunningApplication.launch("lock-service",
 					demo.uri("lock-service", 0, "/").getPort(), folder,

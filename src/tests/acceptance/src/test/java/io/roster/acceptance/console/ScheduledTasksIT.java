@@ -102,7 +102,8 @@ class ScheduledTasksIT {
 		task.poll();
 		URI lease = task.hang();
 		console.show("overview");
-		assertThat(console.text("Billing.close of bikesvc has been running on " + PlayedTask.PROCESS)).isVisible();
+		assertThat(console.text("Billing.close of bikesvc has been running since"))
+			.containsText("It runs on " + PlayedTask.PROCESS);
 		console.text("Show task").click();
 		assertThat(console.main().locator(".task-state")).containsText("If it hangs, stop the run.");
 		assertThat(console.findings()).isEmpty();

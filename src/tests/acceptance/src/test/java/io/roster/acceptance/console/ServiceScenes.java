@@ -59,7 +59,7 @@ interface ServiceScenes {
 			assertThat(Http.get(bikesvc()).body()).contains("\"DRAINING\"");
 			try (ConsolePage overview = open("overview")) {
 				assertThat(overview.main().locator("ul.attention")).containsText(
-						Pattern.compile("bikesvc 127.0.0.1:\\d+: draining since .+, by anonymous \\(new disk\\)"));
+						Pattern.compile("bikesvc 127.0.0.1:\\d+ is DRAINING since .+, by anonymous \\(new disk\\)"));
 			}
 
 			console.choose(console.main().locator("tbody tr").filter(new Locator.FilterOptions().setHasNotText(id)),

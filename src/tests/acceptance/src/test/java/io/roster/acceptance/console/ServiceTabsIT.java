@@ -148,7 +148,7 @@ class ServiceTabsIT {
 			assertThat(console.tab("Locks")).containsText("needs attention",
 					new LocatorAssertions.ContainsTextOptions().setTimeout(Duration.ofMinutes(3).toMillis()));
 			console.show("overview");
-			assertThat(console.main().locator("ul.attention")).containsText("maps@vm-1:51 holds tiles");
+			assertThat(console.main().locator("ul.attention")).containsText("maps@vm-1:51 holds the lock tiles");
 			assertThat(console.main().locator("ul.attention")).not().containsText("election");
 			assertThat(console.main().locator("rect.lasts:has-text('tiles')")).hasCount(1);
 			assertThat(console.main().locator("rect.lasts:has-text('election')")).hasCount(0);

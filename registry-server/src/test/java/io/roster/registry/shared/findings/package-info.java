@@ -1,0 +1,4 @@
+@NullMarked
+package io.roster.registry.shared.findings;
+
+import org.jspecify.annotations.NullMarked;
