@@ -134,7 +134,7 @@ function renderLag(member, leader) {
 export function renderMemberTable(members) {
   const leader = members.find((member) => member.role === 'leader');
   return html`<div class="scroll" tabindex="0" role="region" aria-label=${t('ensemble.members')}>
-    <table class="unbroken stack">
+    <table class="stack">
       <thead>
         <tr>
           <th scope="col">${t('election.member')}</th>
