@@ -52,7 +52,7 @@ final class Flapping {
 	}
 
 	static boolean isLoss(HistoryEvent event) {
-		return event.change() == HistoryEvent.Change.LEFT && event.cause() != HistoryEvent.Cause.CLOSED;
+		return event.change() == HistoryEvent.Change.LEFT && !event.cause().isPlanned();
 	}
 
 	static String describeLoss(String cause) {

@@ -179,7 +179,7 @@ final class Timeline {
 	 */
 	@Nullable HistoryEvent finalLoss(Instant now) {
 		HistoryEvent event = this.lastEvent;
-		if (event == null || event.change() != Change.LEFT || event.cause() == Cause.CLOSED) {
+		if (event == null || event.change() != Change.LEFT || event.cause().isPlanned()) {
 			return null;
 		}
 		return event.at().isAfter(now.minus(DEATH_PERIOD)) ? event : null;

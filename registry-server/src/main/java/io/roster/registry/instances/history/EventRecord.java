@@ -19,14 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param czxid the transaction that created the znode
  * @param service the name of the service
  * @param change the kind of change
- * @param cause the cause of the change
+ * @param cause the cause of the change. {@code DRAINED} is stored as {@code CLOSED} with
+ * {@code mayBeStop}, because 0.1.0-preview.14 discards a batch with an unknown cause
  * @param status the status of the instance, if known
  * @param address the address of the instance, if known
  * @param port the port of the instance, if known
  * @param reason why the instance is down, if it has failed. Events stored up to
  * 0.1.0-preview.11 have none
- * @param mayBeStop {@code true} if the instance has left, and its client never announces
- * a stop; otherwise {@code null}, as in all events stored up to 0.1.0-preview.12
+ * @param mayBeStop {@code true} if the instance has left without announcing a stop, and
+ * was drained or never announces one; otherwise {@code null}, as in all events stored up
+ * to 0.1.0-preview.12
  */
 record EventRecord(long zxid, Instant at, String path, long czxid, String service, Change change, Cause cause,
 		@Nullable String status, @Nullable String address, @Nullable Integer port,
@@ -34,12 +36,13 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 		@JsonInclude(JsonInclude.Include.NON_NULL) @Nullable Boolean mayBeStop) {
 
 	/**
-	 * The order in which events are published.
+	 * The order in which events are published. Within a revision, the older znode comes
+	 * first, so that an instance leaves before its successor joins.
 	 */
 	static final Comparator<EventRecord> ORDER = Comparator.comparingLong(EventRecord::zxid)
+		.thenComparingLong(EventRecord::czxid)
 		.thenComparing(EventRecord::path)
-		.thenComparing(EventRecord::change)
-		.thenComparingLong(EventRecord::czxid);
+		.thenComparing(EventRecord::change);
 
 	/**
 	 * Returns the identity of this event, which includes the zxid only for an update.
@@ -51,6 +54,11 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 
 	EventRecord withZxid(long newZxid) {
 		return new EventRecord(newZxid, this.at, this.path, this.czxid, this.service, this.change, this.cause,
+				this.status, this.address, this.port, this.reason, this.mayBeStop);
+	}
+
+	EventRecord withTime(Instant newTime) {
+		return new EventRecord(this.zxid, newTime, this.path, this.czxid, this.service, this.change, this.cause,
 				this.status, this.address, this.port, this.reason, this.mayBeStop);
 	}
 
@@ -74,10 +82,11 @@ record EventRecord(long zxid, Instant at, String path, long czxid, String servic
 	 * the znode as the instance id.
 	 */
 	HistoryEvent toHistoryEvent() {
+		boolean isUncertain = Boolean.TRUE.equals(this.mayBeStop);
+		Cause shownCause = (this.cause == Cause.CLOSED && isUncertain) ? Cause.DRAINED : this.cause;
 		return new HistoryEvent(Long.toString(this.zxid), this.at, this.service,
-				this.path.substring(this.path.lastIndexOf('/') + 1), this.path, this.change, this.cause, this.status,
-				this.address, this.port, this.reason,
-				this.cause == Cause.EXPIRED && Boolean.TRUE.equals(this.mayBeStop));
+				this.path.substring(this.path.lastIndexOf('/') + 1), this.path, this.change, shownCause, this.status,
+				this.address, this.port, this.reason, this.cause == Cause.EXPIRED && isUncertain);
 	}
 
 	/**

@@ -205,15 +205,25 @@ final class EventStore {
 
 	/**
 	 * Queues an event to be written after a short random delay, unless another replica
-	 * writes it first. An event without a zxid waits at least three seconds. Does nothing
-	 * if the event is already queued.
+	 * writes it first. Does nothing if the event is already queued.
 	 */
 	void add(EventRecord eventRecord) {
-		boolean unseen = eventRecord.zxid() == Node.UNKNOWN;
-		long baseDelay = unseen ? UNSEEN_MILLIS : WRITE_DELAY_MILLIS;
-		long delay = baseDelay + ThreadLocalRandom.current().nextLong(JITTER_MILLIS);
 		this.pending.putIfAbsent(eventRecord.key(),
-				new Pending(eventRecord, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay)));
+				new Pending(() -> eventRecord, false, dueAfter(WRITE_DELAY_MILLIS)));
+	}
+
+	/**
+	 * Queues a departure that this replica did not observe, which waits at least three
+	 * seconds.
+	 * @param departure supplies the event when it is written
+	 */
+	void addUnseen(EventRecord.Key key, Supplier<EventRecord> departure) {
+		this.pending.putIfAbsent(key, new Pending(departure, true, dueAfter(UNSEEN_MILLIS)));
+	}
+
+	private static long dueAfter(long millis) {
+		long delay = millis + ThreadLocalRandom.current().nextLong(JITTER_MILLIS);
+		return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(delay);
 	}
 
 	/**
@@ -245,8 +255,8 @@ final class EventStore {
 	private void writePendingEvents(Znodes znodes, long now) {
 		List<EventRecord> batch = this.pending.values()
 			.stream()
-			.filter((each) -> each.eventRecord().zxid() != Node.UNKNOWN || each.due() - now <= 0)
-			.map(Pending::eventRecord)
+			.filter((each) -> !each.isUnseen() || each.due() - now <= 0)
+			.map((each) -> each.eventRecord().get())
 			.limit(BATCH_SIZE)
 			.toList();
 		commit(znodes, List.of(this.journal.append(BATCH, EventFormat.write(batch))), "store the history", () -> {
@@ -257,7 +267,7 @@ final class EventStore {
 
 	private void postponeAfterFailure(String action, Reply reply) {
 		long at = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(UNSEEN_MILLIS);
-		this.pending.replaceAll((_, each) -> new Pending(each.eventRecord(), at));
+		this.pending.replaceAll((_, each) -> new Pending(each.eventRecord(), each.isUnseen(), at));
 		if (!this.failing) {
 			this.failing = true;
 			log.warn("Cannot {}; retrying", action, reply.failure());
@@ -397,10 +407,11 @@ final class EventStore {
 	/**
 	 * An event that has not been stored yet.
 	 *
-	 * @param eventRecord the event
+	 * @param eventRecord supplies the event
+	 * @param isUnseen whether this replica did not observe the event
 	 * @param due the {@link System#nanoTime()} at which the event is due to be written
 	 */
-	private record Pending(EventRecord eventRecord, long due) {
+	private record Pending(Supplier<EventRecord> eventRecord, boolean isUnseen, long due) {
 	}
 
 }

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param revision the zxid of the transaction as a decimal string, by which events are
  * ordered
  * @param at the time of the event. Joins and updates use ZooKeeper's clock, and
- * departures use the clock of the replica that stored the event
+ * departures use the clock of the replica that stored the event. A departure that is
+ * noticed after the instance has registered again takes its revision and time from that
+ * registration, and precedes it
  * @param service the name of the service
  * @param instance the id of the instance, which is the name of its znode
  * @param path the path of the instance's znode
@@ -93,9 +95,10 @@ public record HistoryEvent(
 	 * <ol>
 	 * <li>{@link #UNSEEN}: no replica observed the deletion, because all were stopped or
 	 * disconnected.
-	 * <li>{@link #CLOSED}: the status was DRAINING, or the znode was deleted with a
+	 * <li>{@link #CLOSED}: the znode was deleted with a
 	 * {@link io.roster.discovery.DeregistrationMarker}. Roster's starter and the DELETE
 	 * of a REST registration write this marker.
+	 * <li>{@link #DRAINED}: the status was DRAINING.
 	 * <li>{@link #EXPIRED}: the instance was registered over REST, and its registration
 	 * record was deleted with it.
 	 * <li>{@link #REMOVED}: the znode was persistent, or its session still owns another
@@ -136,7 +139,20 @@ public record HistoryEvent(
 		/**
 		 * The instance left while no replica was watching.
 		 */
-		UNSEEN
+		UNSEEN,
+
+		/**
+		 * The instance left while it was drained, and did not announce a stop.
+		 */
+		DRAINED;
+
+		/**
+		 * Returns whether a departure with this cause is no reason for an alarm.
+		 * @return {@code true} for a normal stop, and for an instance that was drained
+		 */
+		public boolean isPlanned() {
+			return this == CLOSED || this == DRAINED;
+		}
 
 	}
 

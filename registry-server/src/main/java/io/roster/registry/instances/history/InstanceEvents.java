@@ -3,6 +3,7 @@ package io.roster.registry.instances.history;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,14 +45,16 @@ final class InstanceEvents {
 
 	private final Map<String, KnownInstance> knownInstances = new HashMap<>();
 
+	private final Map<String, List<KnownInstance>> instancesByEndpoint = new HashMap<>();
+
 	private final Map<Long, Integer> instancesPerSession = new HashMap<>();
 
 	/**
-	 * Returns a live view of the instances that are registered according to the events
-	 * processed so far.
+	 * Returns the instances that are registered according to the events processed so far,
+	 * in the form in which they are stored.
 	 */
 	Collection<KnownInstance> getKnownInstances() {
-		return this.knownInstances.values();
+		return this.knownInstances.values().stream().map(KnownInstance::forStorage).toList();
 	}
 
 	/**
@@ -59,6 +62,7 @@ final class InstanceEvents {
 	 */
 	void clear() {
 		this.knownInstances.clear();
+		this.instancesByEndpoint.clear();
 		this.instancesPerSession.clear();
 	}
 
@@ -153,19 +157,20 @@ final class InstanceEvents {
 			return;
 		}
 		remove(known);
-		Cause cause = Cause.EXPIRED;
+		EventRecord left = known.toEventRecord(deleted.zxid(), now, Change.LEFT, Cause.EXPIRED);
 		if (deleted.zxid() == Node.UNKNOWN) {
-			cause = Cause.UNSEEN;
+			left = left.withCause(Cause.UNSEEN);
 		}
-		else if (deleted.finalWrite() || InstanceStatus.DRAINING.name().equals(known.status())) {
-			cause = Cause.CLOSED;
+		else if (deleted.finalWrite()) {
+			left = left.withCause(Cause.CLOSED);
 		}
-		EventRecord left = known.toEventRecord(deleted.zxid(), now, Change.LEFT, cause);
-		if (cause == Cause.EXPIRED && !announcesStops(deleted.node())) {
+		else if (InstanceStatus.DRAINING.name().equals(known.status())) {
+			left = left.withCause(Cause.CLOSED).asPossibleStop();
+		}
+		else if (!announcesStops(deleted.node())) {
 			left = left.asPossibleStop();
 		}
-		KnownInstance unexplained = (cause == Cause.EXPIRED) ? known : null;
-		observations.add(new Observation(left, unexplained));
+		observations.add(new Observation(left, known));
 	}
 
 	private static boolean announcesStops(Node instance) {
@@ -192,6 +197,33 @@ final class InstanceEvents {
 		return recordExists ? Cause.REMOVED : Cause.EXPIRED;
 	}
 
+	/**
+	 * Moves a departure to just before the instance registered again, if it has. After an
+	 * outage, the znode of the old session outlives the new registration, or is found
+	 * missing only then. An observed departure moves only for the same registration, so
+	 * that a client that follows the history does not miss the crash before a restart.
+	 */
+	EventRecord placeBeforeReturn(Observation observation) {
+		EventRecord left = observation.eventRecord();
+		KnownInstance gone = observation.departed();
+		if (gone == null || gone.address() == null) {
+			return left;
+		}
+		boolean isUnseen = left.zxid() == Node.UNKNOWN;
+		List<KnownInstance> successors = this.instancesByEndpoint.getOrDefault(gone.endpoint(), List.of())
+			.stream()
+			.filter((other) -> other.czxid() > gone.mzxid())
+			.filter((other) -> isUnseen || (other.czxid() < left.zxid() && other.isSameRegistration(gone)))
+			.sorted(Comparator.comparingLong(KnownInstance::czxid))
+			.toList();
+		// A znode in the other layout alone may be the second znode of the old instance.
+		if (successors.stream().noneMatch((other) -> other.folder().equals(gone.folder()))) {
+			return left;
+		}
+		KnownInstance first = successors.getFirst();
+		return left.withZxid(first.czxid()).withTime(Instant.ofEpochMilli(first.ctime() - 1));
+	}
+
 	private @Nullable KnownInstance parseInstance(Node node) {
 		Stat stat = node.stat();
 		if (stat == null) {
@@ -208,31 +240,33 @@ final class InstanceEvents {
 			return null;
 		}
 		byte[] data = node.data();
-		boolean persistent = stat.getEphemeralOwner() == 0;
-		String id = "";
-		if (persistent && data != null) {
-			id = InstanceFormat.registrationId(data).orElse("");
-		}
+		String id = (data != null) ? InstanceFormat.registrationId(data).orElse("") : "";
 		return new KnownInstance(instance.path(), node.czxid(), stat.getMzxid(), stat.getCtime(), stat.getMtime(),
 				instance.name(), instance.status().name(), stat.getEphemeralOwner(), id, instance.address(),
 				instance.port());
 	}
 
 	private void put(KnownInstance instance) {
-		KnownInstance before = this.knownInstances.put(instance.path(), instance);
+		KnownInstance before = this.knownInstances.get(instance.path());
 		if (before != null) {
-			adjustSessionCount(before.session(), -1);
+			remove(before);
 		}
+		this.knownInstances.put(instance.path(), instance);
+		this.instancesByEndpoint.computeIfAbsent(instance.endpoint(), (_) -> new ArrayList<>(1)).add(instance);
 		adjustSessionCount(instance.session(), 1);
 	}
 
 	private Observation removeUnseen(KnownInstance known, Instant now) {
 		remove(known);
-		return new Observation(known.toEventRecord(Node.UNKNOWN, now, Change.LEFT, Cause.UNSEEN), null);
+		return new Observation(known.toEventRecord(Node.UNKNOWN, now, Change.LEFT, Cause.UNSEEN), known);
 	}
 
 	private void remove(KnownInstance instance) {
 		this.knownInstances.remove(instance.path());
+		this.instancesByEndpoint.computeIfPresent(instance.endpoint(), (_, instances) -> {
+			instances.remove(instance);
+			return instances.isEmpty() ? null : instances;
+		});
 		adjustSessionCount(instance.session(), -1);
 	}
 
@@ -254,8 +288,7 @@ final class InstanceEvents {
 	 * @param service the name of the service
 	 * @param status the status of the instance
 	 * @param session the session that owns the znode, or 0 if there is none
-	 * @param registrationId the registration id stored in a persistent znode, otherwise
-	 * empty
+	 * @param registrationId the registration id in the znode, or empty if it is unknown
 	 * @param address the address of the instance, if known
 	 * @param port the port of the instance, if known
 	 */
@@ -270,6 +303,26 @@ final class InstanceEvents {
 			Objects.requireNonNull(service);
 			Objects.requireNonNull(status);
 			Objects.requireNonNull(registrationId);
+		}
+
+		String endpoint() {
+			return this.service + "/" + this.address + ":" + this.port;
+		}
+
+		String folder() {
+			return this.path.substring(0, this.path.lastIndexOf('/'));
+		}
+
+		boolean isSameRegistration(KnownInstance other) {
+			return !this.registrationId.isEmpty() && this.registrationId.equals(other.registrationId);
+		}
+
+		/**
+		 * Omits the id of an ephemeral instance, because random ids do not compress.
+		 */
+		KnownInstance forStorage() {
+			return new KnownInstance(this.path, this.czxid, this.mzxid, this.ctime, this.mtime, this.service,
+					this.status, this.session, (this.session == 0) ? this.registrationId : "", this.address, this.port);
 		}
 
 		/**
@@ -290,10 +343,15 @@ final class InstanceEvents {
 	 * An observed event whose cause may still be provisional.
 	 *
 	 * @param eventRecord the event
-	 * @param unexplained the instance that left without a deregistration marker, for
-	 * which the cause is determined later; {@code null} if the cause is final
+	 * @param departed the last state of the instance if it has left, otherwise
+	 * {@code null}
 	 */
-	record Observation(EventRecord eventRecord, @Nullable KnownInstance unexplained) {
+	record Observation(EventRecord eventRecord, @Nullable KnownInstance departed) {
+
+		boolean isProvisional() {
+			return this.eventRecord.cause() == Cause.EXPIRED;
+		}
+
 	}
 
 }

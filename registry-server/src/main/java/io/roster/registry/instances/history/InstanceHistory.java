@@ -201,7 +201,8 @@ public final class InstanceHistory implements AutoCloseable {
 
 	/**
 	 * Registers a listener that receives each new event once. Events arrive in the order
-	 * of their revisions, except for events that only another replica has observed.
+	 * of their revisions, except for events that only another replica has observed, and
+	 * for the departure of an instance that has already registered again.
 	 * @param listener the listener, which is called on the history thread and must not
 	 * block
 	 * @return the subscription, which removes the listener when it is closed
@@ -253,7 +254,7 @@ public final class InstanceHistory implements AutoCloseable {
 		long now = System.nanoTime();
 		for (Observation observation : this.tracker.apply(mirror.root(), event, Instant.now())) {
 			if (!this.events.contains(observation.eventRecord().key()) && !isTooOld(observation.eventRecord())) {
-				long delay = (observation.unexplained() != null) ? CAUSE_DELAY_NANOS : ORDERING_DELAY_NANOS;
+				long delay = observation.isProvisional() ? CAUSE_DELAY_NANOS : ORDERING_DELAY_NANOS;
 				this.waiting.add(new DelayedEvent(observation, now + delay));
 			}
 		}
@@ -285,17 +286,25 @@ public final class InstanceHistory implements AutoCloseable {
 	}
 
 	private void publish(Observation observation) {
-		EventRecord eventRecord = observation.eventRecord();
-		KnownInstance unexplained = observation.unexplained();
-		if (unexplained != null) {
-			eventRecord = eventRecord.withCause(this.tracker.determineCause(unexplained));
+		if (observation.eventRecord().zxid() == Node.UNKNOWN) {
+			// The instance may still register again before its departure is stored.
+			if (!this.events.contains(observation.eventRecord().key())) {
+				this.store.addUnseen(observation.eventRecord().key(),
+						() -> this.tracker.placeBeforeReturn(observation));
+			}
+			return;
+		}
+		EventRecord eventRecord = this.tracker.placeBeforeReturn(observation);
+		KnownInstance departed = observation.departed();
+		if (departed != null && observation.isProvisional()) {
+			eventRecord = eventRecord.withCause(this.tracker.determineCause(departed));
 		}
 		if (this.events.contains(eventRecord.key())) {
 			return;
 		}
 		// By now, the mirror of the health checks has the same transaction.
 		eventRecord = eventRecord.withReason(this.reasons.apply(eventRecord));
-		if (eventRecord.zxid() != Node.UNKNOWN && this.events.add(eventRecord)) {
+		if (this.events.add(eventRecord)) {
 			notifyListeners(eventRecord);
 		}
 		this.store.add(eventRecord);

@@ -16,7 +16,11 @@ import io.roster.coordination.Coordination;
 import io.roster.coordination.Mirror;
 import io.roster.coordination.MirrorOptions;
 import io.roster.coordination.Node;
+import io.roster.discovery.DeregistrationMarker;
+import io.roster.discovery.InstanceData;
+import io.roster.discovery.InstanceFormat;
 import io.roster.discovery.InstanceParser;
+import io.roster.discovery.InstanceStatus;
 import io.roster.ensemble.Clients;
 import io.roster.ensemble.LocalEnsemble;
 import io.roster.ensemble.Loggers;
@@ -90,6 +94,64 @@ class HistoryReplicasTests {
 				assertThat(later.events().get(5).cause()).isEqualTo(HistoryEvent.Cause.UNSEEN);
 			});
 			assertThat(this.program.client().checkExists().forPath(stays)).isNotNull();
+		}
+	}
+
+	@Test
+	void aDrainedInstanceHasStoppedNormallyOnlyIfItDeregistered() throws Exception {
+		try (Replica replica = new Replica(1000)) {
+			String killed = register("killed", "a", InstanceStatus.DRAINING);
+			String stopped = register("stopped", "b", InstanceStatus.DRAINING);
+			replica.await("JOINED killed", "JOINED stopped");
+			remove(killed);
+			this.program.client()
+				.getZookeeperClient()
+				.getZooKeeper()
+				.multi(DeregistrationMarker.andDelete(stopped, -1));
+			replica.await("JOINED killed", "JOINED stopped", "LEFT killed", "LEFT stopped");
+			assertThat(replica.events()).extracting(HistoryEvent::cause)
+				.endsWith(HistoryEvent.Cause.DRAINED, HistoryEvent.Cause.CLOSED);
+			await().atMost(BOUND).until(() -> replica.written().contains("LEFT killed"));
+			assertThat(replica.stored()).extracting(EventRecord::cause)
+				.as("0.1.0-preview.14 cannot read this cause")
+				.doesNotContain(HistoryEvent.Cause.DRAINED);
+		}
+	}
+
+	@Test
+	void theZnodeOfAnOldSessionLeavesBeforeTheSameRegistrationJoinsAgain() throws Exception {
+		try (Replica replica = new Replica(1000)) {
+			String outlived = register("kept", "a", InstanceStatus.UP);
+			String crashed = register("restarted", "b", InstanceStatus.UP);
+			register("kept", "a", InstanceStatus.UP);
+			register("restarted", "c", InstanceStatus.UP);
+			replica.await("JOINED kept", "JOINED restarted", "JOINED kept", "JOINED restarted");
+			remove(outlived);
+			remove(crashed);
+			replica.await("JOINED kept", "JOINED restarted", "LEFT kept", "JOINED kept", "JOINED restarted",
+					"LEFT restarted");
+			assertThat(replica.events().get(2).at()).isBefore(replica.events().get(3).at());
+		}
+	}
+
+	@Test
+	void anUnseenDeparturePrecedesTheNewRegistration() throws Exception {
+		String early = add("early");
+		String late = add("late");
+		try (Replica replica = new Replica(1000)) {
+			await().atMost(BOUND).until(() -> replica.written().contains("JOINED late"));
+		}
+		remove(early);
+		remove(late);
+		add("early");
+		try (Replica later = new Replica(1000)) {
+			await().atMost(BOUND).until(later.history::isLoaded);
+			add("late");
+			await().atMost(BOUND).until(() -> later.told().size() == 6);
+			assertThat(later.told()).filteredOn((event) -> event.endsWith("early"))
+				.containsExactly("JOINED early", "LEFT early", "JOINED early");
+			assertThat(later.told()).filteredOn((event) -> event.endsWith("late"))
+				.containsExactly("JOINED late", "LEFT late", "JOINED late");
 		}
 	}
 
@@ -263,11 +325,20 @@ class HistoryReplicasTests {
 	}
 
 	private String add(String service) throws Exception {
+		return add(service, "127.0.0.1:9001".getBytes(StandardCharsets.UTF_8));
+	}
+
+	private String register(String service, String id, InstanceStatus status) throws Exception {
+		InstanceData data = InstanceData.at("127.0.0.1", 9001).withStatus(status);
+		return add(service, InstanceFormat.write(service, id, Instant.now(), data));
+	}
+
+	private String add(String service, byte[] data) throws Exception {
 		return this.program.client()
 			.create()
 			.creatingParentsIfNeeded()
 			.withMode(CreateMode.PERSISTENT_SEQUENTIAL)
-			.forPath("/servers/" + service, "127.0.0.1:9001".getBytes(StandardCharsets.UTF_8));
+			.forPath("/servers/" + service, data);
 	}
 
 	private void remove(String path) throws Exception {
@@ -306,17 +377,20 @@ class HistoryReplicasTests {
 			Awaitility.await().atMost(BOUND).untilAsserted(() -> assertThat(told()).containsExactly(told));
 		}
 
-		/** The events that stand in the ensemble, some perhaps twice. */
 		List<String> written() throws Exception {
-			List<String> events = new ArrayList<>();
+			return stored().stream().map((event) -> event.change() + " " + event.service()).toList();
+		}
+
+		/** The events that stand in the ensemble, some perhaps twice. */
+		List<EventRecord> stored() throws Exception {
+			List<EventRecord> events = new ArrayList<>();
 			if (this.coordination.client().checkExists().forPath(EventStore.ROOT) == null) {
 				return events;
 			}
 			List<String> names = this.coordination.client().getChildren().forPath(EventStore.ROOT);
 			for (String name : names.stream().filter((each) -> each.startsWith("batch-")).sorted().toList()) {
 				byte[] data = this.coordination.client().getData().forPath(EventStore.ROOT + "/" + name);
-				EventFormat.readEvents(new Node(EventStore.ROOT + "/" + name, 1, null, data))
-					.forEach((entry) -> events.add(entry.change() + " " + entry.service()));
+				events.addAll(EventFormat.readEvents(new Node(EventStore.ROOT + "/" + name, 1, null, data)));
 			}
 			return events;
 		}

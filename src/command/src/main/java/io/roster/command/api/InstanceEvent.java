@@ -72,6 +72,7 @@ public record InstanceEvent(Instant at, String service, String address, String c
 	public static String describeDeparture(String cause) {
 		return switch (cause) {
 			case "CLOSED" -> "stopped normally";
+			case "DRAINED" -> "left while drained";
 			case "EXPIRED" -> "session ended";
 			case "REMOVED" -> "znode deleted";
 			case "UNSEEN" -> "left while no registry server was connected";
