@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict';
 import { beforeEach, test } from 'node:test';
 
-import { liveData } from 'console/model.js';
+import { applyEvent, liveData } from 'console/model.js';
 import * as overview from 'console/overview/overview.js';
 import { renderServiceChart } from 'console/services/bars.js';
 import { renderHostHistory } from 'console/services/host-history.js';
 import { renderHostList } from 'console/services/host-list.js';
+import { shareActivity } from 'console/services/lanes.js';
 import { groupActivity, renderActivityList, toEntries, toneOf } from 'console/shared/activity.js';
 import { ago, HOUR, MINUTE } from './support/clock.js';
 import { activity, instance, lost, reset, sendActivity, sendDeadlock } from './support/events.js';
-import { draw, textOf } from './support/page.js';
+import { draw, textOf, textsOf } from './support/page.js';
 
 beforeEach(reset);
 
@@ -35,6 +36,28 @@ test('the end of a client that never announces a stop is not called a loss', () 
   assert.equal(toneOf(entries[0]), 'warn');
   assert.match(textOf(draw(renderActivityList(entries))), /does not announce a normal stop/);
   assert.equal(draw(renderServiceChart('maps', new Map(), [left])).querySelector('.bar .gap'), null);
+});
+
+test('an instance that left while drained is neither a normal stop nor a loss', () => {
+  const left = { service: 'maps', instance: 'a', address: '10.0.0.1', port: 80, change: 'LEFT', cause: 'DRAINED', at: Date.now() - MINUTE };
+  const entries = toEntries([left], []);
+  assert.equal(toneOf(entries[0]), '');
+  assert.match(textOf(draw(renderActivityList(entries))), /left while drained/);
+  assert.equal(draw(renderServiceChart('maps', new Map(), [left])).querySelector('.bar .gap'), null);
+});
+
+test('a host without instances claims only what happened to the last one', () => {
+  const departures = ['EXPIRED', 'UNSEEN', 'DRAINED', 'CLOSED'].map((cause, i) => ({ service: 'maps', address: '10.0.0.' + i, change: 'LEFT', cause, at: ago(MINUTE) }));
+  assert.deepEqual(textsOf(draw(renderHostList([], {}, departures)), 'tbody .pill'), [
+    'last instance lost', 'stopped or died', 'last instance left while drained', 'last instance stopped normally',
+  ]);
+});
+
+test('the changes of a share stay after the last instance of the lane has left', () => {
+  const share = (revision, name) => ({ revision, at: ago(MINUTE), area: 'LANE', action: 'CHANGED', name, value: '5%', by: 'anna' });
+  applyEvent('changes', { changes: [share('8', 'canary'), share('7', 'other')] });
+  sendActivity(lost('maps@canary', { '10.0.0.1:80': 1 }), lost('pay@other', { '10.0.0.2:80': 1 }));
+  assert.deepEqual(shareActivity('maps').map(({ subject }) => subject), [['canary']]);
 });
 
 test('the search does not deny the events of an address that a line leaves out', () => {

@@ -43,9 +43,9 @@ beforeEach(reset);
 test('a host has the colour of the finding that names it', () => {
   const plain = { hosts: ['10.0.0.1'], reason: { cause: 'LEFT' } };
   sendFindings(['down', 'CRITICAL', 'pay', { hosts: ['10.0.0.2'] }], ['reduced', 'NOTICE', 'plain', plain]);
-  const departures = ['10.0.0.1', '10.0.0.2'].map((address) => ({ service: 'a', address, change: 'LEFT', cause: 'EXPIRED', at: ago(0) }));
+  const departures = ['10.0.0.1', '10.0.0.2'].map((address) => ({ service: 'a', address, change: 'LEFT', cause: 'EXPIRED', mayBeStop: address === '10.0.0.1', at: ago(0) }));
   const pills = [...draw(renderHostList([], {}, departures)).querySelectorAll('tbody .pill')];
-  assert.deepEqual(pills.map((pill) => [pill.textContent, pill.className]), [['all instances lost', 'pill bad'], ['stopped or died', 'pill ']]);
+  assert.deepEqual(pills.map((pill) => [pill.textContent, pill.className]), [['last instance lost', 'pill bad'], ['stopped or died', 'pill ']]);
 });
 
 test('services with problems come first, and those that stopped normally come last', () => {
@@ -63,7 +63,7 @@ test('services with problems come first, and those that stopped normally come la
   const page = open('#/services')();
   assert.deepEqual(textsOf(page, 'tbody th'), ['lost', 'without', 'weak', 'planned', 'up-a', 'up-b', 'ended']);
   assert.deepEqual(textsOf(page, 'tbody .pill'), [
-    'all instances lost', 'none up', 'only 1 up', '1 drained', 'all up', 'all up', 'stopped normally',
+    'last instance lost', 'none up', 'only 1 up', '1 drained', 'all up', 'all up', 'stopped normally',
   ]);
 });
 

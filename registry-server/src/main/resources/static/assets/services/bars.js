@@ -5,7 +5,7 @@ import { html, nothing, svg } from '../lib.js';
 import { addMessages, formatRange, t } from '../i18n.js';
 import { link } from '../router.js';
 import { endpointOf } from '../model.js';
-import { renderLegend } from '../shared/activity.js';
+import { isPlannedDeparture, renderLegend } from '../shared/activity.js';
 import { COLUMN_MS, renderTimeline } from './timeline.js';
 
 addMessages({
@@ -20,7 +20,7 @@ addMessages({
     'bars.good': 'joined, or up',
     'bars.warn': 'changed, or not up',
     'bars.bad': 'lost without a normal stop',
-    'bars.closed': 'stopped normally',
+    'bars.closed': 'stopped normally, or drained',
     'bars.none': 'not registered, or no data',
   },
   zh: {
@@ -33,7 +33,7 @@ addMessages({
     'bars.good': '上线或可用',
     'bars.warn': '变更或不可用',
     'bars.bad': '意外掉线',
-    'bars.closed': '正常停止',
+    'bars.closed': '正常停止或排空',
     'bars.none': '未注册，或没有数据',
   },
 });
@@ -68,7 +68,7 @@ function intervalsByEndpoint(instances, events, earlierEvents, now) {
     }
     const previous = intervals.findLast((interval) => interval.id === id);
     if (change === 'LEFT') {
-      Object.assign(previous, { to: at, lost: event.cause !== 'CLOSED' && !event.mayBeStop });
+      Object.assign(previous, { to: at, lost: !isPlannedDeparture(event) && !event.mayBeStop });
     } else if (change === 'JOINED' || previous.up !== up) {
       if (previous) {
         previous.to ??= at;

@@ -36,9 +36,10 @@ addMessages({
     'hosts.status.OUT_OF_SERVICE': 'out of service',
     'hosts.status.DOWN': 'no instance is up',
     'hosts.status.PARTLY_DOWN': 'some instances are not up',
-    'hosts.status.LOST': 'all instances lost',
+    'hosts.status.LOST': 'last instance lost',
     'hosts.status.GONE': 'stopped or died',
-    'hosts.status.STOPPED': 'stopped normally',
+    'hosts.status.STOPPED': 'last instance stopped normally',
+    'hosts.status.LEFT_DRAINED': 'last instance left while drained',
   },
   zh: {
     'hosts.search': '按地址、操作员或原因搜索',
@@ -56,16 +57,18 @@ addMessages({
     'hosts.status.OUT_OF_SERVICE': '已摘除',
     'hosts.status.DOWN': '无可用实例',
     'hosts.status.PARTLY_DOWN': '部分实例不可用',
-    'hosts.status.LOST': '实例全部掉线',
+    'hosts.status.LOST': '最后一个实例掉线',
     'hosts.status.GONE': '已停止或异常下线',
-    'hosts.status.STOPPED': '正常停止',
+    'hosts.status.STOPPED': '最后一个实例正常停止',
+    'hosts.status.LEFT_DRAINED': '最后一个实例在排空期间下线',
   },
 });
 
 const PAGE_SIZE = 200;
 const TROUBLED = ['LOST', 'DOWN', 'PARTLY_DOWN'];
 const DRAINED = ['DRAINED', 'OUT_OF_SERVICE', 'PARTLY_DRAINED'];
-const STATUS_ORDER = [...TROUBLED, 'GONE', ...DRAINED, 'UP', 'STOPPED'];
+const STATUS_ORDER = [...TROUBLED, 'GONE', ...DRAINED, 'UP', 'LEFT_DRAINED', 'STOPPED'];
+const STATUS_BY_CAUSE = { CLOSED: 'STOPPED', DRAINED: 'LEFT_DRAINED', UNSEEN: 'GONE' };
 const COLUMNS = ['instance.address', 'services.instances', 'instance.status', 'hosts.by'];
 
 let rowLimit = PAGE_SIZE;
@@ -80,8 +83,9 @@ function toRow(summary) {
   return isPartlyDown ? { ...summary, status: 'PARTLY_DOWN' } : summary;
 }
 
+/** The status describes only the last departure. The host's page lists the earlier ones. */
 function toVanishedRow([host, departure]) {
-  const status = departure.cause === 'CLOSED' ? 'STOPPED' : 'LOST';
+  const status = departure.mayBeStop ? 'GONE' : (STATUS_BY_CAUSE[departure.cause] ?? 'LOST');
   return { host, status, departure, ipAddresses: [], statusSettings: [] };
 }
 
@@ -95,10 +99,7 @@ function findingsByHost() {
 
 /** Adds the colour of the finding about a host's instances. */
 function withTone(row, finding) {
-  if (row.status === 'LOST' && finding?.arguments.reason?.cause === 'LEFT') {
-    return { ...row, status: 'GONE', tone: pillTone(finding) };
-  }
-  if (TROUBLED.includes(row.status)) {
+  if (TROUBLED.includes(row.status) || row.status === 'GONE') {
     return { ...row, tone: pillTone(finding) };
   }
   return { ...row, tone: row.status === 'UP' ? 'good' : '' };

@@ -7,7 +7,7 @@ import { callApi, apiPath } from '../api.js';
 import { link } from '../router.js';
 import { openDialog, renderReasonField } from '../dialog.js';
 import { hasRole } from '../session.js';
-import { liveData, lanesByService, endpointsOf } from '../model.js';
+import { liveData, lanesByService, endpointsOf, parseLaneName } from '../model.js';
 import { containsWords } from './search.js';
 
 addMessages({
@@ -53,11 +53,15 @@ export function renderLanePills(lanes = []) {
   });
 }
 
-/** Returns the activity entries for changes to the shares of a service's lanes. */
+/** Returns the changes to the shares of the lanes that a service has, or has had in its events. */
 export function shareActivity(service) {
-  const laneNames = (lanesByService().get(service) ?? []).map(({ lane }) => lane.toLowerCase());
+  const withEvents = liveData.activity.filter(({ kind }) => kind === 'services');
+  const lanes = [...liveData.services.keys(), ...withEvents.map(({ subject }) => subject[0])]
+    .map(parseLaneName)
+    .filter((name) => name?.service === service)
+    .map(({ lane }) => lane.toLowerCase());
   return liveData.activity.filter(
-    ({ change, subject }) => change === 'SHARE' && laneNames.includes(subject[0].toLowerCase()),
+    ({ change, subject }) => change === 'SHARE' && lanes.includes(subject[0].toLowerCase()),
   );
 }
 

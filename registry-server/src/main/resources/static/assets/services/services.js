@@ -22,18 +22,21 @@ import { renderReservePills } from './reserve.js';
 import { containsWords, prepareSearch, rowsOf, searchInstances, wordsOf } from './search.js';
 import * as servicePage from './service-page.js';
 import { describeCallProblem } from '../calls/reports.js';
+import { isPlannedDeparture } from '../shared/activity.js';
 import { renderPending } from '../shared/pending.js';
 import '../shared/service-messages.js';
 
 addMessages({
   en: {
     'state.left': 'stopped normally',
-    'state.lost': 'all instances lost',
+    'state.left.drained': 'left while drained',
+    'state.lost': 'last instance lost',
     'state.missing': 'called, but no instance',
   },
   zh: {
     'state.left': '正常停止',
-    'state.lost': '实例全部掉线',
+    'state.left.drained': '排空期间下线',
+    'state.lost': '最后一个实例掉线',
     'state.missing': '被调用，但没有实例',
   },
 });
@@ -84,7 +87,10 @@ export function view(route) {
   return renderServiceList(route.query.q ?? '');
 }
 
-const STOPPED = { key: 'state.left', tone: '' };
+const PLANNED_ENDS = {
+  CLOSED: { key: 'state.left', tone: '' },
+  DRAINED: { key: 'state.left.drained', tone: '' },
+};
 const ONLY_IN_LANES = { key: 'state.lanes', tone: '' };
 const MISSING = { key: 'state.missing', tone: '' };
 
@@ -92,7 +98,7 @@ const MISSING = { key: 'state.missing', tone: '' };
 const WORST_FIRST = ['bad', 'warn', 'trouble', 'state.planned', 'state.up', 'state.lanes'];
 
 function rankOf({ name, trouble, condition }) {
-  if (condition === STOPPED) {
+  if (Object.values(PLANNED_ENDS).includes(condition)) {
     return WORST_FIRST.length;
   }
   const key = WORST_FIRST.includes(condition.key) && !trouble ? condition.key : 'trouble';
@@ -111,8 +117,7 @@ function serviceRows(text) {
   const gone = [...vanishedServices()].map(([name, lastDeparture]) => ({
     name,
     lastDeparture,
-    condition:
-      lastDeparture.cause === 'CLOSED' ? STOPPED : { key: 'state.lost', tone: toneOf(name) },
+    condition: PLANNED_ENDS[lastDeparture.cause] ?? { key: 'state.lost', tone: toneOf(name) },
   }));
   const running = [...endpointsByService(isWanted)].map(([name, endpoints]) => ({
     name,
@@ -158,7 +163,7 @@ function renderServiceList(searchText) {
 }
 
 function renderAll(services) {
-  const stoppedCount = services.filter((row) => row.lastDeparture?.cause === 'CLOSED').length;
+  const stoppedCount = services.filter((row) => isPlannedDeparture(row.lastDeparture ?? {})).length;
   let summary = t('services.count', { count: services.length - stoppedCount });
   if (stoppedCount > 0) {
     summary += t('services.before', { count: stoppedCount });

@@ -105,6 +105,9 @@ const TONES = {
 };
 const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 
+/** Returns whether an instance stopped normally, or left while it was drained. */
+export const isPlannedDeparture = ({ cause }) => cause === 'CLOSED' || cause === 'DRAINED';
+
 /**
  * Returns the severity of an entry: 'good', 'warn', 'bad' if it needs attention, or '' for a normal
  * stop or a drain.
@@ -112,7 +115,7 @@ const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 export function toneOf(entry) {
   const { change, cause, principal } = entry;
   const isTakenOut = cause === 'DRAINING' || (cause === 'OUT_OF_SERVICE' && principal);
-  if (cause === 'CLOSED' || isTakenOut) {
+  if (isPlannedDeparture(entry) || isTakenOut) {
     return '';
   }
   if (entry.mayBeStop || (change.endsWith('AWAY') && findRecovery(entry))) {
@@ -345,9 +348,9 @@ function isByOperator(entry) {
   return kind === 'services' && change === 'UPDATED' && Boolean(principal) && namesAllPlaces(entry);
 }
 
-/** Returns whether an entry reports instances that each started or stopped normally, once. */
+/** Returns whether an entry reports instances that each started or left as planned, once. */
 function isRoutine({ kind, cause, failure, count, placeCount }) {
-  const isNormal = ['REGISTERED', 'CLOSED'].includes(cause) && !failure;
+  const isNormal = ['REGISTERED', 'CLOSED', 'DRAINED'].includes(cause) && !failure;
   return kind === 'services' && count === placeCount && isNormal;
 }
 

@@ -155,9 +155,9 @@ class NightIT {
 	void aServiceThatLostAllInstancesStaysInTheList() {
 		try (ConsolePage console = open("services")) {
 			assertThat(console.row(Night.LOST)).containsText("0 up, since");
-			assertThat(console.row(Night.LOST)).containsText("all instances lost");
+			assertThat(console.row(Night.LOST)).containsText("last instance lost");
 			assertThat(console.row(Night.FINISHED.get(0))).containsText("stopped normally");
-			assertThat(console.text("more stopped normally in the last hour")).isVisible();
+			assertThat(console.text("more ended as planned in the last hour")).isVisible();
 			assertThat(console.row("bikesvc").getByRole(AriaRole.IMG)).hasCount(1);
 		}
 	}

@@ -76,7 +76,7 @@ class OnCallIT {
 		Http.post(server.uri("/api/v1/hosts/127.4.1.2/drain"), "{}");
 		register("maps", "127.4.1.3", "1s");
 		try (ConsolePage console = open("hosts?q=127.4.1.")) {
-			assertThat(console.row("127.4.1.3").locator(".pill.warn")).hasText("all instances lost");
+			assertThat(console.row("127.4.1.3").locator(".pill.warn")).hasText("last instance lost");
 			assertThat(console.row("127.4.1.2").locator(".pill:not(.warn, .bad)")).hasText("drained");
 			assertThat(console.main().locator("tbody th a"))
 				.hasText(new String[] { "127.4.1.3", "127.4.1.2", "127.4.1.1" });
@@ -102,8 +102,8 @@ class OnCallIT {
 			assertThat(console.row("dented").locator(".pill:not(.good, .warn, .bad)")).hasText("lacks a few instances");
 			assertThat(console.go("services/halved").main().locator("h1 .pill.warn")).hasText("only 1 up");
 			console.go("hosts?q=127.4.");
-			assertThat(console.row("127.4.8.2").locator(".pill.warn")).hasText("all instances lost");
-			assertThat(console.row("127.4.9.5").locator(".pill:not(.warn, .bad)")).hasText("all instances lost");
+			assertThat(console.row("127.4.8.2").locator(".pill.warn")).hasText("last instance lost");
+			assertThat(console.row("127.4.9.5").locator(".pill:not(.warn, .bad)")).hasText("last instance lost");
 		}
 	}
 
