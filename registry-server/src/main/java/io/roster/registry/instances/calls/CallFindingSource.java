@@ -6,7 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-import io.roster.discovery.lane.Lanes;
+import io.roster.registry.instances.lane.FindingScope;
+import io.roster.registry.instances.lane.LaneShares;
 import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.FindingSource;
 import io.roster.registry.shared.findings.Kind;
@@ -20,7 +21,7 @@ import org.springframework.core.annotation.Order;
 import org.springframework.stereotype.Component;
 
 /**
- * Lists the problems that callers report. Lanes have no findings.
+ * Lists the problems that callers report.
  */
 @Component
 @Order(50)
@@ -31,6 +32,8 @@ class CallFindingSource implements FindingSource {
 	private static final int MAX_APPLICATIONS = 20;
 
 	private final Calls calls;
+
+	private final LaneShares shares;
 
 	@Override
 	public String question() {
@@ -47,17 +50,19 @@ class CallFindingSource implements FindingSource {
 			return;
 		}
 		report.summarize("Calls", summarize(view));
+		FindingScope scope = this.shares.findingScope();
 		view.failures().forEach((failure) -> report.add(toFinding(failure)));
 		view.cutOff()
 			.stream()
-			.filter((each) -> isNormal(each.application()))
+			.filter((each) -> scope.includes(each.application()))
 			.forEach((each) -> report.add(toFinding(each)));
-		addCalls(report, view, CallsView.State.FAILING, Kind.FAILING,
+		addCalls(report, view, scope, CallsView.State.FAILING, Kind.FAILING,
 				"Requests to %s fail at an instance that cannot be ejected.");
-		addCalls(report, view, CallsView.State.NO_INSTANCE, Kind.MISSING, "\"%s\" is called, but has no instance.");
+		addCalls(report, view, scope, CallsView.State.NO_INSTANCE, Kind.MISSING,
+				"\"%s\" is called, but has no instance.");
 		view.ejections()
 			.stream()
-			.filter((each) -> isNormal(each.service()))
+			.filter((each) -> scope.includes(each.service()))
 			.forEach((each) -> report.add(toFinding(each)));
 	}
 
@@ -103,10 +108,11 @@ class CallFindingSource implements FindingSource {
 			.with("since", cutOff.since());
 	}
 
-	private static void addCalls(PartReport report, CallsView view, CallsView.State state, Kind kind, String text) {
+	private static void addCalls(PartReport report, CallsView view, FindingScope scope, CallsView.State state,
+			Kind kind, String text) {
 		Map<String, List<String>> callers = new LinkedHashMap<>();
 		for (CallsView.CallView call : view.calls()) {
-			if (call.state() == state && isNormal(call.caller()) && isNormal(call.service())) {
+			if (call.state() == state && scope.includes(call.caller()) && scope.includes(call.service())) {
 				callers.computeIfAbsent(call.service(), (_) -> new ArrayList<>()).add(call.caller());
 			}
 		}
@@ -129,10 +135,6 @@ class CallFindingSource implements FindingSource {
 			return Sentences.names(names, names.size());
 		}
 		return Sentences.names(names.subList(0, MAX_APPLICATIONS - 1), names.size(), " and at least %d more");
-	}
-
-	private static boolean isNormal(String name) {
-		return Lanes.laneOf(name) == null;
 	}
 
 }

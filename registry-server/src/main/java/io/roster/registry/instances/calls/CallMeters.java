@@ -1,7 +1,6 @@
 package io.roster.registry.instances.calls;
 
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
@@ -10,7 +9,6 @@ import java.util.stream.Collectors;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.MultiGauge;
 import io.micrometer.core.instrument.Tags;
-import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.calls.CallsView.EjectionView;
 import io.roster.registry.instances.calls.CallsView.FailureView;
 
@@ -63,10 +61,7 @@ final class CallMeters {
 	}
 
 	private void registerGauges() {
-		List<String> outsideLanes = this.registered.stream()
-			.filter((service) -> Lanes.laneOf(service) == null)
-			.toList();
-		Set<String> services = new HashSet<>(outsideLanes);
+		Set<String> services = new HashSet<>(this.registered);
 		register(this.sickGauge, services, (service) -> this.sickInstanceCounts.getOrDefault(service, 0L));
 		// A service that has lost all its instances is no longer registered.
 		services.addAll(this.failureRatios.keySet());

@@ -16,6 +16,8 @@ import io.roster.coordination.Subscription;
 import io.roster.coordination.thread.TaskThread;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
+import io.roster.registry.instances.lane.FindingScope;
+import io.roster.registry.instances.lane.LaneShares;
 import io.roster.registry.shared.problem.Problem;
 import io.roster.registry.shared.reports.ReportChanges;
 import io.roster.registry.shared.reports.ReportNodes;
@@ -50,6 +52,8 @@ public class Calls {
 
 	private final CallMeters meters;
 
+	private final LaneShares shares;
+
 	private final int threshold;
 
 	private volatile @Nullable SingletonSupplier<CallsView> view;
@@ -61,14 +65,18 @@ public class Calls {
 	 */
 	private boolean stale;
 
+	/** The scope of the current view. Guarded by {@code this}. */
+	private @Nullable FindingScope scope;
+
 	/**
 	 * Subscribes to the reports and the directory, sets up the meters, and schedules a
 	 * refresh every second.
 	 */
-	Calls(ReportNodes nodes, Directory directory, MeterRegistry meters, CallsProperties properties) {
+	Calls(ReportNodes nodes, Directory directory, LaneShares shares, MeterRegistry meters, CallsProperties properties) {
 		this.reports = nodes.subscribe();
 		this.mirror = nodes.mirror();
 		this.directory = directory;
+		this.shares = shares;
 		this.meters = new CallMeters(meters);
 		this.threshold = properties.failureThreshold();
 		this.applications = new ApplicationSummaries((name) -> directory.instances(name).instances());
@@ -142,7 +150,8 @@ public class Calls {
 			return;
 		}
 		boolean hasSameStaleness = this.stale == stale;
-		if (!this.applications.hasChanges() && before != null && hasSameStaleness) {
+		FindingScope scope = this.shares.findingScope();
+		if (!this.applications.hasChanges() && before != null && hasSameStaleness && scope.equals(this.scope)) {
 			return;
 		}
 		if (before == null) {
@@ -154,13 +163,15 @@ public class Calls {
 			ApplicationSummary called = all.get(target.service());
 			return called != null && called.routableAddresses.contains(target.address());
 		};
-		CallsView trouble = new Verdicts(this.applications.findAffectedByTrouble(), this.threshold).createView(isUp,
-				stale);
-		this.meters.update(trouble, this.applications.getRegisteredNames());
+		CallsView trouble = new Verdicts(this.applications.findAffectedByTrouble(), this.threshold, scope)
+			.createView(isUp, stale);
+		this.meters.update(trouble,
+				this.applications.getRegisteredNames().stream().filter(scope::includes).collect(Collectors.toSet()));
 		SingletonSupplier<CallsView> current = SingletonSupplier
-			.of(() -> new Verdicts(List.copyOf(all.values()), this.threshold).createView(isUp, stale));
+			.of(() -> new Verdicts(List.copyOf(all.values()), this.threshold, scope).createView(isUp, stale));
 		this.view = current;
 		this.stale = stale;
+		this.scope = scope;
 		if (this.listeners.isEmpty()) {
 			return;
 		}

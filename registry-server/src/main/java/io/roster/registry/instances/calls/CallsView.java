@@ -5,19 +5,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
+import io.roster.discovery.lane.Lanes;
 import io.swagger.v3.oas.annotations.media.Schema;
 
 /**
  * The API representation of the calls between applications and services. Each list has
  * its problems first, so that they survive truncation.
  * <p>
- * A service in a lane is never listed among the failures, and its instances are never
- * sick. Callers in a lane count toward neither verdict. A cut-off caller is left out of
- * the ejections, both as a caller and as a vote against an instance.
+ * A service in a lane without a share is never listed among the failures, and its
+ * instances are never sick. Callers in such a lane count toward neither verdict. A
+ * cut-off caller is left out of the ejections, both as a caller and as a vote against an
+ * instance.
  */
 @Schema(name = "Calls", description = "What applications report on their calls.")
-public record CallsView(@Schema(description = "Who calls whom, trouble first.") List<CallView> calls,
-		@Schema(description = "The failing services, worst first. Lanes do not count.") List<FailureView> failures,
+public record CallsView(@Schema(description = "Who calls whom, trouble first.") List<CallView> calls, @Schema(
+		description = "The failing services, worst first. Lanes count only with a share.") List<FailureView> failures,
 		@Schema(description = "The ejected instances, sick ones first.") List<EjectionView> ejections,
 		@Schema(description = "Callers that reach nobody. Their ejections do not count.") List<CutOffView> cutOff,
 		@Schema(description = "Instances of all services that do not report.", example = "4") int unknown,
@@ -32,15 +34,19 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 
 	/**
 	 * Returns a copy that contains only the calls from and to the given service, its
-	 * failures and ejections, and the cut-off instances of the applications that make
-	 * these calls. The number of instances without a report still covers all services.
+	 * ejections, its failures and those of its lanes, and the cut-off instances of the
+	 * applications that make these calls. The number of instances without a report still
+	 * covers all services.
 	 */
 	CallsView filterByService(String service) {
 		List<CallView> related = this.calls.stream()
 			.filter((call) -> call.service().equals(service) || call.caller().equals(service))
 			.toList();
 		Set<String> callers = related.stream().map(CallView::caller).collect(Collectors.toSet());
-		return new CallsView(related, this.failures.stream().filter((each) -> each.service().equals(service)).toList(),
+		List<FailureView> failing = this.failures.stream()
+			.filter((each) -> service.equals(each.service()) || service.equals(Lanes.serviceOf(each.service())))
+			.toList();
+		return new CallsView(related, failing,
 				this.ejections.stream().filter((each) -> each.service().equals(service)).toList(),
 				this.cutOff.stream().filter((each) -> callers.contains(each.application())).toList(), this.unknown,
 				this.truncated, this.stale);
@@ -108,7 +114,7 @@ public record CallsView(@Schema(description = "Who calls whom, trouble first.") 
 					example = "[\"consumer\"]") List<String> applications,
 			@Schema(description = "The reason of the first ejection.", example = "500") String reason,
 			@Schema(description = "The time of the first ejection.", example = "2026-01-05T10:15:30Z") Instant since,
-			@Schema(description = "Whether it is UP, and most callers have ejected it. Lanes do not count.",
+			@Schema(description = "Whether it is UP, and most callers have ejected it. Lanes count only with a share.",
 					example = "true") boolean sick) {
 	}
 

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 
-import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.calls.CallReport.Call;
 import io.roster.registry.instances.calls.CallReport.ReportedEjection;
 import io.roster.registry.instances.calls.CallReport.Target;
@@ -21,6 +20,7 @@ import io.roster.registry.instances.calls.CallsView.CutOffView;
 import io.roster.registry.instances.calls.CallsView.EjectionView;
 import io.roster.registry.instances.calls.CallsView.FailureView;
 import io.roster.registry.instances.calls.CallsView.State;
+import io.roster.registry.instances.lane.FindingScope;
 
 /**
  * Evaluates call reports to find failing services, sick instances and cut-off callers.
@@ -49,7 +49,7 @@ final class Verdicts {
 	private final Map<String, Integer> callers = new HashMap<>();
 
 	/**
-	 * The number of active callers of each service, excluding the instances in lanes.
+	 * The number of active callers of each service, excluding lanes without a share.
 	 */
 	private final Map<String, Integer> voters = new HashMap<>();
 
@@ -58,11 +58,14 @@ final class Verdicts {
 	 */
 	private final int threshold;
 
+	private final FindingScope scope;
+
 	/**
 	 * Counts the active callers and the ejections of the given applications. Then
 	 * identifies the cut-off callers, and removes them and their votes from these counts.
 	 */
-	Verdicts(Collection<ApplicationSummary> all, int threshold) {
+	Verdicts(Collection<ApplicationSummary> all, int threshold, FindingScope scope) {
+		this.scope = scope;
 		this.threshold = threshold;
 		this.applications = all;
 		for (ApplicationSummary application : all) {
@@ -83,7 +86,7 @@ final class Verdicts {
 
 	private void addCallers(String application, String service, int instances) {
 		this.callers.merge(service, instances, Integer::sum);
-		int votingInstances = isInLane(application) ? 0 : instances;
+		int votingInstances = this.scope.includes(application) ? instances : 0;
 		this.voters.merge(service, votingInstances, Integer::sum);
 	}
 
@@ -141,7 +144,7 @@ final class Verdicts {
 		Map<String, Map<String, FailedRequests>> byService = new HashMap<>();
 		for (ApplicationSummary application : this.applications) {
 			application.calls.forEach((service, sum) -> {
-				if (isFailing(sum.failed()) && !isInLane(service) && !isInLane(application.name)) {
+				if (isFailing(sum.failed()) && this.scope.includes(service) && this.scope.includes(application.name)) {
 					byService.computeIfAbsent(service, (_) -> new HashMap<>()).put(application.name, sum.failed());
 				}
 			});
@@ -193,17 +196,12 @@ final class Verdicts {
 	private EjectionView toEjectionView(Target target, Predicate<Target> isUp) {
 		ReportedEjection first = Collections.min(getVotes(target), Comparator.comparing(ReportedEjection::since));
 		List<String> names = getVotes(target).stream().map((each) -> each.caller().application()).toList();
-		long votes = names.stream().filter((name) -> !isInLane(name)).count();
+		long votes = names.stream().filter(this.scope::includes).count();
 		int voters = this.voters.getOrDefault(target.service(), 0);
-		boolean sick = 2 * votes > voters && !isInLane(target.service()) && isUp.test(target);
+		boolean sick = 2 * votes > voters && this.scope.includes(target.service()) && isUp.test(target);
 		return new EjectionView(target.service(), target.address(), names.size(), countCallers(target),
 				names.stream().distinct().sorted().limit(MAX_APPLICATIONS).toList(), first.reason(), first.since(),
 				sick);
-	}
-
-	/** Lanes are experiments, which must neither raise nor suppress an alert. */
-	private static boolean isInLane(String name) {
-		return Lanes.laneOf(name) != null;
 	}
 
 }

@@ -32,6 +32,11 @@ public final class DirectoryCache<T> {
 		directory.subscribe((_) -> this.eventCount.incrementAndGet());
 	}
 
+	/** Discards the value, because something else that it depends on has changed. */
+	public void invalidate() {
+		this.eventCount.incrementAndGet();
+	}
+
 	public T get() {
 		long eventCount = this.eventCount.get();
 		String revision = this.directory.revision();

@@ -5,6 +5,7 @@ import java.time.Clock;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.instances.history.InstanceHistory;
+import io.roster.registry.instances.lane.LaneShares;
 import io.roster.registry.instances.status.InstanceFaults;
 
 import org.springframework.context.annotation.Bean;
@@ -18,8 +19,8 @@ class FindingsConfiguration {
 
 	@Bean
 	ServiceFindings serviceFindings(Directory directory, InstanceHistory history, InstanceFaults faults,
-			MeterRegistry meters) {
-		return new ServiceFindings(directory, history, faults, meters, Clock.systemUTC());
+			LaneShares shares, MeterRegistry meters) {
+		return new ServiceFindings(directory, history, faults, shares, meters, Clock.systemUTC());
 	}
 
 }

@@ -18,7 +18,7 @@ class FindingsController {
 	private final ServiceFindings findings;
 
 	@Operation(summary = "List the services that are down or partly down",
-			description = "The list of all findings and the chart's alerts include these findings. Lanes have none.")
+			description = "The list of all findings and the chart's alerts include these findings. Lanes count only with a share.")
 	@GetMapping("/api/v1/service-findings")
 	ServiceFindings.View findings() {
 		return this.findings.current();

@@ -10,8 +10,9 @@ import java.util.stream.Collectors;
 import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.discovery.directory.ServiceCatalog;
-import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.catalog.DirectoryCache;
+import io.roster.registry.instances.lane.FindingScope;
+import io.roster.registry.instances.lane.LaneShares;
 import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.FindingSource;
@@ -25,7 +26,7 @@ import org.springframework.stereotype.Component;
 
 /**
  * Counts the instances, and lists those that may be gone or that an operator has taken
- * out. Lanes have no findings, because their requests fall back to the normal instances.
+ * out.
  */
 @Component
 @Order(21)
@@ -33,8 +34,9 @@ class InstanceFindingSource implements FindingSource {
 
 	private final DirectoryCache<PartReport> current;
 
-	InstanceFindingSource(Directory directory) {
-		this.current = new DirectoryCache<>(directory, () -> inspect(directory));
+	InstanceFindingSource(Directory directory, LaneShares shares) {
+		this.current = new DirectoryCache<>(directory, () -> inspect(directory, shares.findingScope()));
+		shares.onChange(this.current::invalidate);
 	}
 
 	@Override
@@ -52,24 +54,24 @@ class InstanceFindingSource implements FindingSource {
 		report.include(this.current.get());
 	}
 
-	private static PartReport inspect(Directory directory) {
+	private static PartReport inspect(Directory directory, FindingScope scope) {
 		PartReport report = new PartReport();
 		List<ServiceCatalog.Entry> services = directory.services().services();
-		List<Instance> normal = new ArrayList<>();
+		List<Instance> counted = new ArrayList<>();
 		long all = 0;
 		long up = 0;
 		for (ServiceCatalog.Entry service : services) {
 			List<Instance> instances = directory.instances(service.name()).instances();
 			all += instances.size();
 			up += instances.stream().filter(ServiceState::isUp).count();
-			if (Lanes.laneOf(service.name()) == null) {
-				normal.addAll(instances);
+			if (scope.includes(service.name())) {
+				counted.addAll(instances);
 				addSuspects(report, service.name(), instances);
 			}
 		}
 		report.summarize("Services", "%s, %s, %d up".formatted(Sentences.count(services.size(), "service"),
 				Sentences.count(all, "instance"), up));
-		addPlannedWork(report, normal.stream().filter((instance) -> !instance.suspect()).toList());
+		addPlannedWork(report, counted.stream().filter((instance) -> !instance.suspect()).toList());
 		return report;
 	}
 

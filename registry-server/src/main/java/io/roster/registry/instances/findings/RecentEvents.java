@@ -8,13 +8,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
 
 /**
- * The events that the findings depend on, by service. Lanes are left out, because their
- * requests fall back to the normal instances. Does not change once it is created.
+ * The events that the findings depend on, by service. Does not change once it is created.
  */
 final class RecentEvents {
 
@@ -32,10 +30,7 @@ final class RecentEvents {
 	RecentEvents(InstanceHistory history, Instant now) {
 		// The count comes first, so that it is never newer than the events.
 		this.historyChanges = history.changeCount();
-		List<HistoryEvent> events = history.since(now.minus(Timeline.LENGTH))
-			.stream()
-			.filter((event) -> Lanes.laneOf(event.service()) == null)
-			.toList();
+		List<HistoryEvent> events = history.since(now.minus(Timeline.LENGTH));
 		this.validUntil = events.stream()
 			.map(HistoryEvent::at)
 			.min(Comparator.naturalOrder())

@@ -1,8 +1,11 @@
 package io.roster.registry.instances.findings;
 
 import java.time.Instant;
+import java.util.List;
 
+import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.shared.findings.Level;
+import io.roster.registry.shared.findings.Sentences;
 import io.swagger.v3.oas.annotations.media.Schema;
 import org.jspecify.annotations.Nullable;
 
@@ -11,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Schema(name = "ServiceFinding", description = "A service that is down or partly down.")
 public record ServiceFinding(@Schema(description = "The name of the service", example = "search") String service,
-		@Schema(description = "CRITICAL: no instance is up. WARNING: a third or more of the instances are down or "
+		@Schema(description = "CRITICAL: no instance is up, and a lane has no normal instance to fall back to. WARNING: a third or more of the instances are down or "
 				+ "have died. NOTICE: fewer, or nothing shows that an instance has failed",
 				implementation = String.class, allowableValues = {
 						"NOTICE", "WARNING", "CRITICAL" }) Level level,
@@ -20,8 +23,13 @@ public record ServiceFinding(@Schema(description = "The name of the service", ex
 		@Schema(description = "The registered instances that are down, and not by plan", example = "2") int down,
 		@Schema(description = "The instances that have died in the last hour, and are not replaced",
 				example = "0") int died,
+		@Schema(description = "The registered instances that get no requests by plan, as after a drain",
+				example = "0") int takenOut,
 		@Schema(description = "The most common reason. null if no instance is up, but none has "
-				+ "failed, as after a drain of all") @Nullable Reason reason){
+				+ "failed, as after a drain of all") @Nullable Reason reason,
+		@Schema(description = "The instances that have died or may have, and are not replaced. The latest 20, newest first") List<Loss> lost){
+
+	static final int MAX_LOSSES = 20;
 
 	/**
 	 * Returns the share of the instances that are down or have died, from 0 to 1.
@@ -30,6 +38,22 @@ public record ServiceFinding(@Schema(description = "The name of the service", ex
 	double failedShare() {
 		int failed = this.down + this.died;
 		return (failed > 0) ? failed / (double) (failed + this.up) : 0;
+	}
+
+	/**
+	 * An instance that has left without a sign of a normal stop.
+	 */
+	@Schema(name = "ServiceFindingLoss", description = "An instance that has left without a sign of a normal stop.")
+	public record Loss(
+			@Schema(description = "Its address and port, or its id if it has no address",
+					example = "10.0.4.62:8080") String address,
+			@Schema(description = "When it left the registry") Instant at) {
+
+		static Loss of(HistoryEvent departure) {
+			return new Loss(Sentences.address(departure.address(), departure.port(), departure.instance()),
+					departure.at());
+		}
+
 	}
 
 	/**

@@ -12,6 +12,8 @@ import io.roster.discovery.Instance;
 import io.roster.discovery.directory.Directory;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.history.InstanceHistory;
+import io.roster.registry.instances.lane.FindingScope;
+import io.roster.registry.instances.lane.LaneShares;
 import io.roster.registry.instances.model.StatusSetting;
 import io.roster.registry.shared.findings.Finding;
 import io.roster.registry.shared.findings.FindingSource;
@@ -40,6 +42,8 @@ class ServiceFindingSource implements FindingSource {
 
 	private final InstanceHistory history;
 
+	private final LaneShares shares;
+
 	@Override
 	public String question() {
 		return "Whether services are down";
@@ -56,7 +60,12 @@ class ServiceFindingSource implements FindingSource {
 		for (ServiceFinding found : this.services.current().findings()) {
 			report.add(toFinding(found).with("hosts", hostsOf(found.service(), events.lossesOf(found.service()))));
 		}
-		events.flapping().find(Instant.now()).forEach(report::add);
+		FindingScope scope = this.shares.findingScope();
+		events.flapping()
+			.find(Instant.now())
+			.stream()
+			.filter((each) -> scope.includes(each.subject()))
+			.forEach(report::add);
 	}
 
 	/** Returns the hosts on which an instance of a service is lost, or is not up. */
@@ -84,11 +93,14 @@ class ServiceFindingSource implements FindingSource {
 			case NOTICE, PLANNED -> Kind.REDUCED;
 		};
 		ServiceFinding.Reason reason = found.reason();
-		return Finding.of(kind, found.service(), found.service() + ": " + describe(found))
+		return Finding
+			.of(kind, found.service(), found.service() + ": " + describe(found) + describeLosses(found.lost()))
 			.with("registered", found.registered())
 			.with("up", found.up())
 			.with("down", found.down())
 			.with("died", found.died())
+			.with("takenOut", found.takenOut())
+			.with("lost", found.lost())
 			.with("reason", reason)
 			.with("since", (reason != null) ? reason.since() : null);
 	}
@@ -100,19 +112,29 @@ class ServiceFindingSource implements FindingSource {
 		}
 		int count = reason.instances();
 		if (reason.cause() == ServiceFinding.Cause.LEFT) {
-			return "%d of %s %s stopped or died.".formatted(count, Sentences.count(count + found.up(), "instance"),
-					(count == 1) ? "has" : "have");
+			return "%d of %s %s stopped or died.".formatted(count,
+					Sentences.count(count + found.up() + found.takenOut(), "instance"), (count == 1) ? "has" : "have");
 		}
 		if (reason.cause() == ServiceFinding.Cause.REPLACED) {
 			return "%s %s still registered.".formatted(Sentences.count(count, "replaced instance"),
 					(count == 1) ? "is" : "are");
 		}
 		int failed = found.down() + found.died();
-		String share = "%d of %s".formatted(failed, Sentences.count(failed + found.up(), "instance"));
+		String share = "%d of %s".formatted(failed,
+				Sentences.count(failed + found.up() + found.takenOut(), "instance"));
 		if (count == failed) {
 			return "%s %s.".formatted(share, describeReason(reason));
 		}
 		return "%s are down or have died; %d %s.".formatted(share, count, describeReason(reason));
+	}
+
+	private static String describeLosses(List<ServiceFinding.Loss> losses) {
+		if (losses.isEmpty()) {
+			return "";
+		}
+		ServiceFinding.Loss latest = losses.getFirst();
+		String text = (losses.size() == 1) ? " %s left at %s." : " The latest, %s, left at %s.";
+		return text.formatted(latest.address(), latest.at());
 	}
 
 	private static String describeOutage(int registered, ServiceFinding.@Nullable Reason reason) {

@@ -18,6 +18,8 @@ import io.roster.discovery.directory.ServiceCatalog;
 import io.roster.discovery.lane.Lanes;
 import io.roster.registry.instances.catalog.DirectoryCache;
 import io.roster.registry.instances.history.InstanceHistory;
+import io.roster.registry.instances.lane.FindingScope;
+import io.roster.registry.instances.lane.LaneShares;
 import io.roster.registry.instances.status.InstanceFaults;
 import io.roster.registry.shared.problem.Problem;
 import io.swagger.v3.oas.annotations.media.Schema;
@@ -42,6 +44,8 @@ class ServiceFindings {
 
 	private final InstanceFaults faults;
 
+	private final LaneShares shares;
+
 	private final FindingMeters meters;
 
 	private final Clock clock;
@@ -50,11 +54,12 @@ class ServiceFindings {
 
 	private @Nullable RecentEvents recentEvents;
 
-	ServiceFindings(Directory directory, InstanceHistory history, InstanceFaults faults, MeterRegistry meters,
-			Clock clock) {
+	ServiceFindings(Directory directory, InstanceHistory history, InstanceFaults faults, LaneShares shares,
+			MeterRegistry meters, Clock clock) {
 		this.directory = directory;
 		this.history = history;
 		this.faults = faults;
+		this.shares = shares;
 		this.meters = new FindingMeters(meters);
 		this.clock = clock;
 		this.listed = new DirectoryCache<>(directory, this::readListed);
@@ -67,7 +72,7 @@ class ServiceFindings {
 	 */
 	View current() {
 		Problem.requireLoaded(isLoaded(), this.directory::refusal);
-		return find();
+		return find(this.shares.findingScope());
 	}
 
 	private boolean isLoaded() {
@@ -83,17 +88,17 @@ class ServiceFindings {
 			this.meters.update(Set.of(), List.of());
 		}
 		else {
-			this.meters.update(this.listed.get().names(), find().findings());
+			FindingScope scope = this.shares.findingScope();
+			Set<String> names = this.listed.get().names().stream().filter(scope::includes).collect(Collectors.toSet());
+			this.meters.update(names, find(scope).findings());
 		}
 	}
 
 	private Listed readListed() {
-		// The requests of a lane fall back to the normal instances.
 		Set<String> names = this.directory.services()
 			.services()
 			.stream()
 			.map(ServiceCatalog.Entry::name)
-			.filter((name) -> Lanes.laneOf(name) == null)
 			.collect(Collectors.toSet());
 		List<String> notAllUp = names.stream()
 			.filter((name) -> !this.directory.instances(name).instances().stream().allMatch(ServiceState::isUp))
@@ -110,15 +115,17 @@ class ServiceFindings {
 	}
 
 	/** A service needs a loss, or an instance that is not up, to have a finding. */
-	private View find() {
+	private View find(FindingScope scope) {
 		RecentEvents events = recentEvents();
 		Set<String> services = new HashSet<>(this.listed.get().notAllUp());
 		services.addAll(events.servicesWithLosses());
+		services.removeIf((service) -> !scope.includes(service));
 		Instant now = this.clock.instant();
 		List<ServiceFinding> findings = new ArrayList<>();
 		for (String service : services) {
 			List<Instance> instances = this.directory.instances(service).instances();
-			ServiceState state = new ServiceState(service, instances, events.timelineOf(service), now);
+			ServiceState state = new ServiceState(service, instances, fallsBack(service), events.timelineOf(service),
+					now);
 			ServiceFinding finding = state.finding(this.faults::of);
 			if (finding != null) {
 				findings.add(finding);
@@ -126,6 +133,11 @@ class ServiceFindings {
 		}
 		findings.sort(WORST_FIRST);
 		return new View(findings);
+	}
+
+	private boolean fallsBack(String name) {
+		return Lanes.laneOf(name) != null
+				&& this.directory.instances(Lanes.serviceOf(name)).instances().stream().anyMatch(ServiceState::isUp);
 	}
 
 	@PreDestroy

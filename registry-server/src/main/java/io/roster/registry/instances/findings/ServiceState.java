@@ -18,6 +18,7 @@ import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.reserve.ReserveFormat;
 import io.roster.registry.instances.findings.Lifetime.End;
 import io.roster.registry.instances.findings.ServiceFinding.Cause;
+import io.roster.registry.instances.findings.ServiceFinding.Loss;
 import io.roster.registry.instances.findings.ServiceFinding.Reason;
 import io.roster.registry.instances.history.HistoryEvent;
 import io.roster.registry.instances.status.StatusReason;
@@ -30,10 +31,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param name the name of the service
  * @param listed the instances, including suspects and the reserve
+ * @param fallsBack whether this is a lane whose requests the normal instances can take
+ * over
  * @param timeline the recent events
  * @param now the current time
  */
-record ServiceState(String name, List<Instance> listed, Timeline timeline, Instant now) {
+record ServiceState(String name, List<Instance> listed, boolean fallsBack, Timeline timeline, Instant now) {
 
 	/** A finding is a warning if one of so many instances has failed. */
 	private static final int WARNING_FROM_ONE_IN = 3;
@@ -59,11 +62,12 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 		}
 		List<Instance> registered = this.listed.stream().filter(ServiceState::isRegisteredHere).toList();
 		int up = (int) registered.stream().filter(ServiceState::isUp).count();
-		List<Reason> reasons = findMissing(registered, faults);
+		Missing missing = findMissing(registered, faults);
+		List<Reason> reasons = missing.reasons();
 		List<Reason> failures = reasons.stream().filter((reason) -> reason.cause().isFailure()).toList();
 		Reason reason = mostCommon(failures);
 		Level level = Level.NOTICE;
-		if (this.listed.stream().noneMatch(ServiceState::isUp)) {
+		if (!this.fallsBack && this.listed.stream().noneMatch(ServiceState::isUp)) {
 			level = Level.CRITICAL;
 			if (reason == null && registered.isEmpty() && finalLoss != null) {
 				reason = reasonOf(finalLoss, Cause.DIED);
@@ -79,7 +83,9 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 			level = Level.WARNING;
 		}
 		int died = count(failures, Cause.DIED);
-		return new ServiceFinding(this.name, level, registered.size(), up, failures.size() - died, died, reason);
+		int takenOut = (int) registered.stream().filter((each) -> !isUp(each) && faults.apply(each) == null).count();
+		return new ServiceFinding(this.name, level, registered.size(), up, failures.size() - died, died, takenOut,
+				reason, missing.latestLosses());
 	}
 
 	private static int count(List<Reason> reasons, Cause cause) {
@@ -94,7 +100,7 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 		return instance.status() == InstanceStatus.UP && !instance.suspect();
 	}
 
-	private List<Reason> findMissing(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults) {
+	private Missing findMissing(List<Instance> registered, Function<Instance, @Nullable StatusReason> faults) {
 		Map<String, Lifetime> current = currentLifetimes(registered, faults);
 		List<Lifetime> all = new ArrayList<>(this.timeline.ended());
 		all.addAll(current.values());
@@ -105,14 +111,16 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 			.map(Lifetime::path)
 			.collect(Collectors.toSet());
 		List<Reason> reasons = findDown(registered, faults, replacedPaths);
+		List<HistoryEvent> losses = new ArrayList<>();
 		for (Lifetime instance : all) {
 			End end = instance.end();
 			HistoryEvent death = (end != null && end.isLoss()) ? end.departure() : null;
 			if (death != null && unreplaced.contains(instance) && isWithin(Timeline.DEATH_PERIOD, death.at())) {
 				reasons.add(reasonOf(death, death.mayBeStop() ? Cause.LEFT : Cause.DIED));
+				losses.add(death);
 			}
 		}
-		return reasons;
+		return new Missing(reasons, losses);
 	}
 
 	/**
@@ -211,6 +219,19 @@ record ServiceState(String name, List<Instance> listed, Timeline timeline, Insta
 			.stream()
 			.max(Comparator.comparingInt(List::size))
 			.orElseThrow();
+	}
+
+	/** A reason for each missing instance, and the departures of those that have left. */
+	private record Missing(List<Reason> reasons, List<HistoryEvent> losses) {
+
+		List<Loss> latestLosses() {
+			return this.losses.stream()
+				.sorted(Comparator.comparing(HistoryEvent::at).reversed())
+				.limit(ServiceFinding.MAX_LOSSES)
+				.map(Loss::of)
+				.toList();
+		}
+
 	}
 
 }

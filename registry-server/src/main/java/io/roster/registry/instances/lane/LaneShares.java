@@ -58,6 +58,14 @@ public class LaneShares {
 	}
 
 	/**
+	 * Returns what counts for findings and alerts with the current shares.
+	 * @return the scope, which has no lanes until the shares have been loaded
+	 */
+	public FindingScope findingScope() {
+		return new FindingScope(get().lanes());
+	}
+
+	/**
 	 * Registers a listener that runs at every event of the mirror of the shares, so it
 	 * may also run without a change.
 	 * @param listener the listener, which runs on ZooKeeper's event thread and must not

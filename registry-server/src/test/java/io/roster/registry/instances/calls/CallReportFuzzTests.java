@@ -2,10 +2,12 @@ package io.roster.registry.instances.calls;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 
 import com.code_intelligence.jazzer.junit.FuzzTest;
 import io.roster.discovery.report.ReportOnCalls;
+import io.roster.registry.instances.lane.FindingScope;
 import io.roster.registry.shared.reports.ReportData;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -32,7 +34,8 @@ class CallReportFuzzTests {
 	void countsOnce(byte[] data) {
 		CallReport report = CallReport.of(ReportData.parse("/a", new Stat(), data));
 		ApplicationSummary application = new ApplicationSummary("a", Stream.ofNullable(report), List.of());
-		CallsView view = new Verdicts(List.of(application), 20).createView((target) -> true, false);
+		CallsView view = new Verdicts(List.of(application), 20, new FindingScope(Set.of())).createView((target) -> true,
+				false);
 		assertThat(view.calls()).hasSizeLessThanOrEqualTo(ReportOnCalls.MAX_ENTRIES)
 			.allMatch((call) -> call.instances() == 1);
 		assertThat(view.ejections()).hasSizeLessThanOrEqualTo(ReportOnCalls.MAX_ENTRIES)

@@ -3,6 +3,7 @@ package io.roster.registry.instances.calls;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -11,6 +12,7 @@ import io.roster.discovery.balance.History.Fault;
 import io.roster.discovery.balance.History.Server;
 import io.roster.discovery.balance.Playback.Result;
 import io.roster.discovery.spring.calls.SimulatedCaller;
+import io.roster.registry.instances.lane.FindingScope;
 import io.roster.registry.shared.reports.ReportData;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterAll;
@@ -112,7 +114,7 @@ class SimulatedVerdictsTests {
 	private static CallsView judge(String json) {
 		CallReport report = CallReport.of(ReportData.parse("/a", new Stat(), json.getBytes(StandardCharsets.UTF_8)));
 		ApplicationSummary application = new ApplicationSummary("rider", Stream.of(report), List.of());
-		return new Verdicts(List.of(application), 20).createView((target) -> true, false);
+		return new Verdicts(List.of(application), 20, new FindingScope(Set.of())).createView((target) -> true, false);
 	}
 
 	private record Moment(int seed, History history, List<Result> results, int second, CallsView view, int writes,

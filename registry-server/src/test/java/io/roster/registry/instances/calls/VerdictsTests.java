@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import io.roster.discovery.report.ReportOnCalls;
 import io.roster.registry.instances.calls.CallsView.CallView;
 import io.roster.registry.instances.calls.CallsView.State;
+import io.roster.registry.instances.lane.FindingScope;
 import io.roster.registry.shared.reports.ReportData;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.Test;
@@ -54,10 +55,21 @@ class VerdictsTests {
 	}
 
 	@Test
-	void aLaneNeitherRaisesNorPreventsAnAlert() {
+	void aLaneWithoutAShareNeitherRaisesNorPreventsAnAlert() {
 		report("a", failing("bikes@canary"), failing("stock"));
 		report("a@anna", failing("bikes"), well("stock"));
 		assertThat(verdicts()).containsExactly("stock 1/2 sick", "bikes 1/1", "bikes@canary 1/1");
+	}
+
+	@Test
+	void aLaneWithAShareCountsAsAServiceAndAsACaller() {
+		report("a", failing("bikes@shared"));
+		report("a@shared", failing("stock"));
+		assertThat(verdicts()).containsExactly("bikes@shared 1/1 sick", "stock 1/1 sick");
+		report("b", share("bikes@shared", 100), share("bikes@anna", 100));
+		report("b@shared", share("stock", 50));
+		assertThat(failures()).containsExactly("bikes@shared 100 [b]", "stock 50 [b@shared]");
+		assertThat(view().filterByService("bikes").failures()).hasSize(1);
 	}
 
 	@Test
@@ -230,10 +242,12 @@ class VerdictsTests {
 	}
 
 	private CallsView view() {
-		CallsView ofAll = new Verdicts(this.applications.refreshAndGetAll().values(), 20).createView((target) -> true,
-				false);
-		CallsView ofWitnesses = new Verdicts(this.applications.findAffectedByTrouble(), 20).createView((target) -> true,
-				false);
+		CallsView ofAll = new Verdicts(this.applications.refreshAndGetAll().values(), 20,
+				new FindingScope(Set.of("shared")))
+			.createView((target) -> true, false);
+		CallsView ofWitnesses = new Verdicts(this.applications.findAffectedByTrouble(), 20,
+				new FindingScope(Set.of("shared")))
+			.createView((target) -> true, false);
 		assertThat(ofWitnesses.ejections()).isEqualTo(ofAll.ejections());
 		assertThat(ofWitnesses.failures()).isEqualTo(ofAll.failures());
 		return ofAll;

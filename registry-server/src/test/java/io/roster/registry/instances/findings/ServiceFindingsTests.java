@@ -123,7 +123,7 @@ class ServiceFindingsTests {
 				.map((finding) -> finding.get("level").asString() + " " + finding.get("text").asString())
 				.satisfiesExactly(
 						(text) -> assertThat(text)
-							.startsWith("WARNING search: 2 of 3 instances fail their health check"),
+							.startsWith("WARNING search: 2 of 4 instances fail their health check"),
 						(text) -> assertThat(text).startsWith("PLANNED search 10.0.0.4:80 is OUT_OF_SERVICE since"));
 			assertThat(scrape()).contains("roster_services_degraded{service=\"search\"} 0.66",
 					"roster_services_down{service=\"search\"} 0.0");

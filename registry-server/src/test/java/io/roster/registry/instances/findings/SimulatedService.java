@@ -105,7 +105,7 @@ final class SimulatedService {
 		this.events.stream()
 			.filter((event) -> event.at().isAfter(this.now.minus(Timeline.LENGTH)))
 			.forEach(timeline::add);
-		return new ServiceState("shop", List.copyOf(this.instances.values()), timeline, this.now)
+		return new ServiceState("shop", List.copyOf(this.instances.values()), false, timeline, this.now)
 			.finding((instance) -> this.faults.get(instance.id()));
 	}
 
