@@ -48,6 +48,22 @@ test('a host has the colour of the finding that names it', () => {
   assert.deepEqual(pills.map((pill) => [pill.textContent, pill.className]), [['last instance lost', 'pill bad'], ['stopped or died', 'pill ']]);
 });
 
+test('the page of a service names its dead instance, and its lane with a problem', () => {
+  sendInstances(instance('bikes', '10.0.0.1'), instance('bikes', '10.0.0.2'));
+  sendFindings(['degraded', 'WARNING', 'bikes', { died: 1, lost: [{ address: '10.0.0.3:80', at: ago(0) }] }]);
+  const page = open('#/services/bikes');
+  assert.deepEqual(textsOf(page(), 'h1 .pill, #instances small, .note.lost'), [
+    '1 died', '10.0.0.3:80 left at 12:00:00 without deregistering, and has not been replaced.', '2 of 2 up, 1 died',
+  ]);
+  applyEvent('shares', { canary: 10 });
+  sendFindings(['sick', 'WARNING', 'bikes@canary']);
+  assert.deepEqual(textsOf(page(), 'h1 .pill.warn, .note a'), [
+    'problem in the lane canary', 'The lane canary gets 10% of the requests, and needs attention.',
+  ]);
+  applyEvent('shares', {});
+  services.leave();
+});
+
 test('services with problems come first, and those that stopped normally come last', () => {
   sendInstances(
     instance('up-b', '10.0.0.1'),

@@ -364,6 +364,12 @@ export function parseLaneName(name) {
   return match?.groups ?? null;
 }
 
+/** Returns whether a name counts for findings, as on the server: a lane needs a share. */
+export function countsForFindings(name) {
+  const lane = parseLaneName(name)?.lane;
+  return !lane || liveData.shares.has(lane.toLowerCase());
+}
+
 /** Returns the lanes that have instances, by service: {name, service, lane}. */
 export function lanesByService() {
   const lanes = [...liveData.services.keys()]

@@ -3,7 +3,7 @@
 import { html, nothing, repeat } from '../lib.js';
 import { t } from '../i18n.js';
 import { link, replaceRoute } from '../router.js';
-import { parseLaneName, liveData, endpointsOf } from '../model.js';
+import { countsForFindings, liveData, endpointsOf } from '../model.js';
 import { callToneOf, toneOf } from '../services/condition.js';
 import { renderPending } from '../shared/pending.js';
 import { renderGraph, isNarrow, planGraph } from './drawing.js';
@@ -104,7 +104,7 @@ function neighbourGraph(name, hrefOf, href) {
 function defaultCentre(names) {
   const callers = (name) => liveData.calls.to.get(name) ?? [];
   const normal = names
-    .filter((name) => !parseLaneName(name))
+    .filter((name) => countsForFindings(name))
     .sort((a, b) => callers(b).length - callers(a).length);
   const failing = [...liveData.calls.failures.keys()].find((name) => names.includes(name));
   return (
@@ -219,9 +219,9 @@ export function summarizeServiceCalls(name) {
     return {};
   }
   const calls = [...callsTo(name), ...callsFrom(name)];
-  // A caller in a lane does not mark the service that it calls.
+  // A caller in a lane without a share does not mark the service that it calls.
   const troubled = calls.filter(
-    (call) => isTroubled(call) && (call.caller === name || !parseLaneName(call.caller)),
+    (call) => isTroubled(call) && (call.caller === name || countsForFindings(call.caller)),
   );
   const tones = troubled.flatMap(({ service }) => [callToneOf(service), toneOf(service)]);
   return { count: calls.length, tone: ['bad', 'warn'].find((tone) => tones.includes(tone)) ?? '' };

@@ -2,7 +2,7 @@
 
 import { html, nothing } from '../lib.js';
 import { formatDuration, t } from '../i18n.js';
-import { parseLaneName, liveData } from '../model.js';
+import { countsForFindings, liveData } from '../model.js';
 import { findingsAbout, sentenceOf } from '../shared/findings.js';
 import './messages.js';
 
@@ -85,7 +85,7 @@ export function describeCallProblem(service, instanceCount) {
   }
   const isFailing = liveData.calls.to
     .get(service)
-    ?.some(({ caller, state }) => state === 'FAILING' && !parseLaneName(caller));
+    ?.some(({ caller, state }) => state === 'FAILING' && countsForFindings(caller));
   return isFailing ? t('calls.FAILING') : null;
 }
 

@@ -23,6 +23,8 @@ addMessages({
     'finding.part': '{all} 个实例中有 {failed} 个{reason}。',
     'finding.mixed': '{all} 个实例中有 {failed} 个不可用，其中 {count} 个{reason}。',
     'finding.share': '{failed}/{all}',
+    'finding.loss': '{address} 于 {at} 下线。',
+    'finding.loss.latest': '最近一个是 {address}，于 {at} 下线。',
     'finding.detail': '{reason}（{detail}）',
     'finding.CHECK_FAILED': '健康检查失败',
     'finding.OWN_STATUS': '自行上报为不可用',
@@ -35,12 +37,23 @@ addMessages({
 /** Returns the values for the message of a finding: {text, note}. */
 export function describeService(values, level) {
   if (level === 'CRITICAL') {
-    return { text: describeOutage(values) };
+    return { text: describeOutage(values) + describeLosses(values) };
   }
-  return { text: describePart(values), note: describeShare(values) };
+  return { text: describePart(values) + describeLosses(values), note: describeShare(values) };
 }
 
-const countFailed = ({ up, down, died }) => ({ failed: down + died, all: up + down + died });
+function countFailed({ up, down, died, takenOut = 0 }) {
+  return { failed: down + died, all: up + down + died + takenOut };
+}
+
+function describeLosses({ lost = [] }) {
+  if (lost.length === 0) {
+    return '';
+  }
+  const [{ address, at }] = lost;
+  const key = lost.length === 1 ? 'finding.loss' : 'finding.loss.latest';
+  return t(key, { address, at: formatTime(at) });
+}
 
 function describeShare(finding) {
   const counts = countFailed(finding);
@@ -62,7 +75,7 @@ function describePart(finding) {
   const counts = countFailed(finding);
   if (counts.failed === 0) {
     const { cause, instances } = finding.reason;
-    return t('finding.' + cause, { count: instances, all: instances + finding.up });
+    return t('finding.' + cause, { count: instances, all: instances + counts.all });
   }
   const key = finding.reason.instances === counts.failed ? 'finding.part' : 'finding.mixed';
   return t(key, { ...counts, ...describeReason(finding.reason) });

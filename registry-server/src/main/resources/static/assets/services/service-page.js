@@ -15,6 +15,7 @@ import {
   conditionOf,
   describeUpCount,
   renderCondition,
+  renderConditionNotes,
   renderProblemPill,
   toneOf,
 } from './condition.js';
@@ -132,6 +133,7 @@ export function view({ parts: [name, place], query }) {
       ${renderConditionPill(name, endpoints, place)}${problemPill}${renderReservePills(name)}
     </h1>
     ${place ? nothing : renderFailureNote(name)} ${renderReserveNotes(name)}
+    ${place ? nothing : renderConditionNotes(name)}
     ${findingsAbout(name, 'flapping')
       .filter((finding) => isHere(finding.arguments))
       .map(renderFlappingNote)}
@@ -166,7 +168,7 @@ function summarizeInstances(name, endpoints) {
 
 function renderInstancesTab(name, endpoints) {
   const content = renderInstancesOf(name, rowsOf(name, endpoints), state.route.query);
-  return html`${renderInstanceCard(endpoints, content)}${renderLaneCard(withoutLane(name))}`;
+  return html`${renderInstanceCard(endpoints, content, name)}${renderLaneCard(withoutLane(name))}`;
 }
 
 function renderAddress(name, endpoints, place) {
@@ -175,9 +177,11 @@ function renderAddress(name, endpoints, place) {
   ${renderEvents(name, endpoints, place)}${renderLaneCard(withoutLane(name))}`;
 }
 
-function renderInstanceCard(endpoints, content) {
+function renderInstanceCard(endpoints, content, service) {
   return html`<section class="card" aria-labelledby="instances">
-    <h2 id="instances">${t('services.instances')} <small>${describeUpCount(endpoints)}</small></h2>
+    <h2 id="instances">
+      ${t('services.instances')} <small>${describeUpCount(endpoints, service)}</small>
+    </h2>
     ${content}
   </section>`;
 }

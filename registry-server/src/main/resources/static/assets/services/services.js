@@ -248,7 +248,7 @@ function renderServiceRow({ name, endpoints, lastDeparture, inLanes, trouble, co
   const event = liveData.byService.get(name)?.[0];
   return html`<tr>
     <th scope="row"><a href=${link('services', [name])}>${name}</a>${renderLanePills(inLanes)}</th>
-    <td data-label=${t('services.instances')}>${describeInstances(endpoints, lastDeparture)}</td>
+    <td data-label=${t('services.instances')}>${describeInstances(name, endpoints, lastDeparture)}</td>
     <td data-label=${t('services.state')}>
       ${renderCondition(condition)}${renderProblemPill(name, trouble)}${renderReservePills(name)}
     </td>
@@ -265,9 +265,9 @@ function renderLastChange(event) {
     <small>${t('events.ago', { span: formatDuration(Date.now() - event.at) })}</small>`;
 }
 
-function describeInstances(endpoints, lastDeparture) {
+function describeInstances(name, endpoints, lastDeparture) {
   if (lastDeparture) {
     return t('services.since', { at: formatTime(lastDeparture.at, 'short') });
   }
-  return describeUpCount(endpoints);
+  return describeUpCount(endpoints, name);
 }

@@ -13,8 +13,9 @@ export function findingsAbout(subject, ...kinds) {
 }
 
 /** Returns the server's sentences, with the local time. */
-export function englishOf({ arguments: { since }, text, detail }) {
-  const local = since ? text.replace(since, formatTime(since)) : text;
+export function englishOf({ arguments: { since, lostAt }, text, detail }) {
+  const times = [since, lostAt].filter(Boolean);
+  const local = times.reduce((result, time) => result.replaceAll(time, formatTime(time)), text);
   return detail ? local + ' ' + detail : local;
 }
 

@@ -112,6 +112,23 @@ class CallsTests extends AbstractServerTests {
 		}
 	}
 
+	@Test
+	void aFailingLaneCountsOnlyWhileItHasAShare() throws Exception {
+		await().atMost(BOUND).until(() -> this.nodes.exists("/roster/reports/c"));
+		String meter = "roster_calls_failing{service=\"bikes@canary\"} 1.0";
+		this.nodes.write("/roster/reports/c/gateway", """
+				{"application":"gateway","calls":[{"service":"bikes@canary","instances":1,
+				"failed":{"percent":100,"reason":"500","forMs":1000}}]}""");
+		this.api.send("PUT", "/api/v1/lanes/canary/share", "{\"percent\":10}");
+		awaitCalls((calls) -> calls.at("/failures/0/service").asString("").equals("bikes@canary"));
+		assertThat(this.api.get("/actuator/prometheus").body()).contains(meter);
+		assertThat(this.api.get("/api/v1/findings").body()).contains("100% of the requests to bikes@canary fail");
+		this.api.send("PUT", "/api/v1/lanes/canary/share", "{\"percent\":0}");
+		awaitCalls((calls) -> calls.path("failures").isEmpty());
+		assertThat(this.api.get("/actuator/prometheus").body()).doesNotContain(meter);
+		this.nodes.delete("/roster/reports/c/gateway");
+	}
+
 	private JsonNode awaitCalls(Predicate<JsonNode> condition) {
 		return await().atMost(BOUND).until(() -> this.api.json("/api/v1/calls?service=bikes"), condition);
 	}

@@ -241,6 +241,12 @@ final class StagedService {
 		this.cleanups.push(() -> Http.post(this.server.uri("/api/v1/hosts/" + host + "/undrain"), "{}"));
 	}
 
+	void share(String lane, int percent) {
+		URI share = this.server.uri("/api/v1/lanes/" + lane + "/share");
+		require(Http.put(share, json("{'percent':%d}".formatted(percent))));
+		this.cleanups.push(() -> Http.put(share, json("{'percent':0}")));
+	}
+
 	void awaitDeaths(int count) {
 		AWAIT.until(() -> countEvents("cause", "EXPIRED") == count);
 	}

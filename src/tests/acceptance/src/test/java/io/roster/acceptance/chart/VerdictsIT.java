@@ -89,23 +89,23 @@ class VerdictsIT {
 		rows.add(new Row("8 of 10 die", "basket", (service) -> {
 			service.start(2);
 			service.startInSession(8).die();
-		}, degraded("basket: 8 of 10 instances have died (session ended).")));
+		}, degraded("basket: 8 of 10 instances have died (session ended). The latest, 127.1.…:80, left at ….")));
 		rows.add(new Row("9 of 10 die", "orders", (service) -> {
 			service.start(1);
 			service.startInSession(9).die();
-		}, degraded("orders: 9 of 10 instances have died (session ended).")));
+		}, degraded("orders: 9 of 10 instances have died (session ended). The latest, 127.1.…:80, left at ….")));
 		rows.add(new Row("1 of 4 sends no more heartbeats", "mail", (service) -> {
 			service.start(3);
 			service.startWithoutHeartbeats(ofSeconds(1));
 			service.awaitDeaths(1);
-		}, named("mail: 1 of 4 instances has died (session ended).")));
+		}, named("mail: 1 of 4 instances has died (session ended). 127.1.…:80 left at ….")));
 		rows.add(new Row("2 of 3 die, and only one is replaced", "reviews", (service) -> {
 			service.start(1);
 			service.startInSession(2).die();
 			service.start(1);
-		}, degraded("reviews: 1 of 3 instances has died (session ended).")));
+		}, degraded("reviews: 1 of 3 instances has died (session ended). 127.1.…:80 left at ….")));
 		rows.add(new Row("all die", "payment", (service) -> service.startInSession(3).die(),
-				down("payment: 0 up since … (session ended).")));
+				down("payment: 0 up since … (session ended). …left at ….")));
 		rows.add(new Row("the last plain client of ZooKeeper leaves", "plain-last",
 				(service) -> service.startPlainClient().take(), down("plain-last: 0 up since …")));
 		rows.add(new Row("1 of 2 with a health check is killed", "killed", (service) -> {
@@ -117,6 +117,28 @@ class VerdictsIT {
 			service.startAndFailChecks(1);
 			service.startWithCheck();
 		}, degraded("overloaded: 1 of 3 instances fails its health check (status 503).")));
+		rows.add(new Row("1 of 3 dies, and a survivor is drained", "survivors", (service) -> {
+			String host = StagedService.newHost();
+			service.start(1);
+			service.startOn(host);
+			service.startInSession(1).die();
+			service.drain(host);
+		}, new Verdict(1,
+				List.of("survivors: 1 of 3 instances has died (session ended). 127.1.…:80 left at ….",
+						"survivors … is DRAINING since …"),
+				List.of("survivors: 1 of 3 instances has died (session ended). 127.1.…:80 left at …. [warn]",
+						"survivors … since … []"),
+				Alert.DEGRADED)));
+		rows.add(new Row("1 of 2 instances of a canary dies", "rides", (service) -> {
+			startCanary(service, "rides").startInSession(1).die();
+		}, degraded("rides@canary: 1 of 2 instances has died (session ended). 127.1.…:80 left at ….")));
+		rows.add(new Row("the only instance of a canary dies", "trips", (service) -> {
+			service.start(1);
+			service.share("canary", 10);
+			service.neighbour("trips@canary").startInSession(1).die();
+		}, new Verdict(1, List.of("trips@canary: 1 of 1 instance has died …", "The lane canary has a share of 10%…"),
+				List.of("trips@canary: 1 of 1 instance has died … [warn]", "The lane canary has a share of 10%… [warn]"),
+				Alert.DEGRADED)));
 		rows.add(new Row("a host is drained while a service fails", "tickets", (service) -> {
 			String host = StagedService.newHost();
 			for (String name : List.of("a", "b", "c", "d", "e", "f")) {
@@ -179,7 +201,7 @@ class VerdictsIT {
 			service.startPlainClient();
 			service.startPlainClient();
 			service.startPlainClient().take();
-		}, named("plain: 1 of 3 instances has stopped or died.")));
+		}, named("plain: 1 of 3 instances has stopped or died. 127.1.…:80 left at ….")));
 		rows.add(new Row("1 of 2 with a health check is killed, and replaced", "replaced",
 				VerdictsIT::killAndReplaceOne, named("replaced: 1 replaced instance is still registered.")));
 		rows.add(new Row("the entry of a replaced instance is removed", "tidied",
@@ -189,9 +211,16 @@ class VerdictsIT {
 			service.startApplicationAndRefuseTraffic(this.folder);
 			letGracePass();
 		}, WELL));
-		rows.add(new Row("all instances of a lane fail their health check", "bikes", (service) -> {
+		rows.add(new Row("all instances of a lane without a share fail their health check", "bikes", (service) -> {
 			service.start(1);
 			service.neighbour("bikes@anna").startAndFailChecks(2);
+		}, WELL));
+		rows.add(new Row("an instance of a canary stops normally", "tours", (service) -> {
+			startCanary(service, "tours").startInSession(1).stop();
+		}, WELL));
+		rows.add(new Row("a canary dies, and its share goes back to 0", "routes", (service) -> {
+			startCanary(service, "routes").startInSession(1).die();
+			service.share("canary", 0);
 		}, WELL));
 		rows.add(new Row("1 of 2 is drained", "drained", (service) -> {
 			String host = StagedService.newHost();
@@ -206,6 +235,15 @@ class VerdictsIT {
 		}, planned("maintained … is OUT_OF_SERVICE since … (upgrade).",
 				"maintained …: out of service since … (upgrade).")));
 		return rows;
+	}
+
+	/** Starts a normal instance, and one in a lane with a share. Returns the lane. */
+	private static StagedService startCanary(StagedService service, String name) {
+		service.start(1);
+		StagedService canary = service.neighbour(name + "@canary");
+		canary.start(1);
+		service.share("canary", 10);
+		return canary;
 	}
 
 	/** Returns the entry of the killed instance. */
