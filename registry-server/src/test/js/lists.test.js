@@ -50,9 +50,9 @@ test('a host has the colour of the finding that names it', () => {
 
 test('the page of a service names its dead instance, and its lane with a problem', () => {
   sendInstances(instance('bikes', '10.0.0.1'), instance('bikes', '10.0.0.2'));
-  sendFindings(['degraded', 'WARNING', 'bikes', { died: 1, lost: [{ address: '10.0.0.3:80', at: ago(0) }] }]);
+  sendFindings(['degraded', 'WARNING', 'bikes', { died: 1, losses: [{ address: '10.0.0.3:80', at: ago(0) }] }]);
   const page = open('#/services/bikes');
-  assert.deepEqual(textsOf(page(), 'h1 .pill, #instances small, .note.lost'), [
+  assert.deepEqual(textsOf(page(), 'h1 .pill, #instances small, .note.losses'), [
     '1 died', '10.0.0.3:80 left at 12:00:00 without deregistering, and has not been replaced.', '2 of 2 up, 1 died',
   ]);
   applyEvent('shares', { canary: 10 });

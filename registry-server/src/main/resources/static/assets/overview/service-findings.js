@@ -46,12 +46,12 @@ function countFailed({ up, down, died, takenOut = 0 }) {
   return { failed: down + died, all: up + down + died + takenOut };
 }
 
-function describeLosses({ lost = [] }) {
-  if (lost.length === 0) {
+function describeLosses({ losses = [] }) {
+  if (losses.length === 0) {
     return '';
   }
-  const [{ address, at }] = lost;
-  const key = lost.length === 1 ? 'finding.loss' : 'finding.loss.latest';
+  const [{ address, at }] = losses;
+  const key = losses.length === 1 ? 'finding.loss' : 'finding.loss.latest';
   return t(key, { address, at: formatTime(at) });
 }
 

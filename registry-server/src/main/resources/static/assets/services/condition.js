@@ -110,8 +110,8 @@ export function renderConditionNotes(service) {
     </p>`;
   const renderLoss = ({ address, at }) =>
     html`<div>${t('services.left', { address, at: formatTime(at) })}</div>`;
-  const lost = countsOf(service)?.lost ?? [];
-  const losses = html`<div class="note lost ${toneOf(service)}">${lost.map(renderLoss)}</div>`;
+  const lost = countsOf(service)?.losses ?? [];
+  const losses = html`<div class="note losses ${toneOf(service)}">${lost.map(renderLoss)}</div>`;
   return html`${troubledLanes(service).map(renderLane)} ${lost.length > 0 ? losses : nothing}`;
 }
 

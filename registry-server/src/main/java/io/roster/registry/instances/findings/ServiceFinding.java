@@ -27,7 +27,7 @@ public record ServiceFinding(@Schema(description = "The name of the service", ex
 				example = "0") int takenOut,
 		@Schema(description = "The most common reason. null if no instance is up, but none has "
 				+ "failed, as after a drain of all") @Nullable Reason reason,
-		@Schema(description = "The instances that have died or may have, and are not replaced. The latest 20, newest first") List<Loss> lost){
+		@Schema(description = "The instances that have died or may have, and are not replaced. The latest 20, newest first") List<Loss> losses){
 
 	static final int MAX_LOSSES = 20;
 

@@ -94,13 +94,14 @@ class ServiceFindingSource implements FindingSource {
 		};
 		ServiceFinding.Reason reason = found.reason();
 		return Finding
-			.of(kind, found.service(), found.service() + ": " + describe(found) + describeLosses(found.lost()))
+			.of(kind, found.service(), found.service() + ": " + describe(found) + describeLosses(found.losses()))
 			.with("registered", found.registered())
 			.with("up", found.up())
 			.with("down", found.down())
 			.with("died", found.died())
 			.with("takenOut", found.takenOut())
-			.with("lost", found.lost())
+			.with("losses", found.losses())
+			.with("lostAt", found.losses().isEmpty() ? null : found.losses().getFirst().at())
 			.with("reason", reason)
 			.with("since", (reason != null) ? reason.since() : null);
 	}

@@ -57,9 +57,13 @@ record Finding(String level, ProblemMessage message) {
 	}
 
 	private static Finding parse(JsonObject json) {
-		String text = json.getString("text");
-		String since = argumentsOf(json).getString("since");
-		String local = (since != null) ? text.replace(since, Terminal.formatTime(since)) : text;
+		String local = json.getString("text");
+		for (String argument : List.of("since", "lostAt")) {
+			String time = argumentsOf(json).getString(argument);
+			if (time != null) {
+				local = local.replace(time, Terminal.formatTime(time));
+			}
+		}
 		return new Finding(json.getString("level"), new ProblemMessage(local, json.getString("detail")));
 	}
 
