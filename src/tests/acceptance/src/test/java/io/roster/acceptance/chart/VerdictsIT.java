@@ -137,7 +137,8 @@ class VerdictsIT {
 			service.share("canary", 10);
 			service.neighbour("trips@canary").startInSession(1).die();
 		}, new Verdict(1, List.of("trips@canary: 1 of 1 instance has died …", "The lane canary has a share of 10%…"),
-				List.of("trips@canary: 1 of 1 instance has died … [warn]", "The lane canary has a share of 10%… [warn]"),
+				List.of("trips@canary: 1 of 1 instance has died … [warn]",
+						"The lane canary has a share of 10%… [warn]"),
 				Alert.DEGRADED)));
 		rows.add(new Row("a host is drained while a service fails", "tickets", (service) -> {
 			String host = StagedService.newHost();
