@@ -83,6 +83,18 @@ test('services with problems come first, and those that stopped normally come la
   ]);
 });
 
+test('a service is called lost only if its last instance cannot have stopped normally', () => {
+  sendInstances();
+  sendActivity(
+    lost('killed', { '10.0.0.1:80': 1 }),
+    lost('plain', { '10.0.0.2:80': 1 }, { mayBeStop: true }),
+    lost('unseen', { '10.0.0.3:80': 1 }, { cause: 'UNSEEN' }),
+  );
+  sendFindings(...['killed', 'plain', 'unseen'].map((name) => ['down', 'CRITICAL', name]));
+  const page = open('#/services')();
+  assert.deepEqual(textsOf(page, 'tbody .pill.bad'), ['last instance lost', 'stopped or died', 'stopped or died']);
+});
+
 test('a long list of services grows on request, and is short again on the next visit', () => {
   sendInstances(...times(101, (i) => instance('service-' + i, '10.0.0.1')));
   const list = open('#/services');

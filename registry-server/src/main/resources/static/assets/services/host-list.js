@@ -6,6 +6,7 @@ import { fieldValue } from '../focus.js';
 import { link, replaceRoute, withParameter } from '../router.js';
 import { redraw } from '../store.js';
 import { liveData } from '../model.js';
+import { isUnexplainedDeparture } from '../shared/activity.js';
 import { renderAuthor } from '../shared/author.js';
 import { pillTone } from '../shared/findings.js';
 import { vanishedHosts } from './host-history.js';
@@ -68,7 +69,7 @@ const PAGE_SIZE = 200;
 const TROUBLED = ['LOST', 'DOWN', 'PARTLY_DOWN'];
 const DRAINED = ['DRAINED', 'OUT_OF_SERVICE', 'PARTLY_DRAINED'];
 const STATUS_ORDER = [...TROUBLED, 'GONE', ...DRAINED, 'UP', 'LEFT_DRAINED', 'STOPPED'];
-const STATUS_BY_CAUSE = { CLOSED: 'STOPPED', DRAINED: 'LEFT_DRAINED', UNSEEN: 'GONE' };
+const STATUS_BY_CAUSE = { CLOSED: 'STOPPED', DRAINED: 'LEFT_DRAINED' };
 const COLUMNS = ['instance.address', 'services.instances', 'instance.status', 'hosts.by'];
 
 let rowLimit = PAGE_SIZE;
@@ -85,7 +86,8 @@ function toRow(summary) {
 
 /** The status describes only the last departure. The host's page lists the earlier ones. */
 function toVanishedRow([host, departure]) {
-  const status = departure.mayBeStop ? 'GONE' : (STATUS_BY_CAUSE[departure.cause] ?? 'LOST');
+  const unplanned = isUnexplainedDeparture(departure) ? 'GONE' : 'LOST';
+  const status = STATUS_BY_CAUSE[departure.cause] ?? unplanned;
   return { host, status, departure, ipAddresses: [], statusSettings: [] };
 }
 

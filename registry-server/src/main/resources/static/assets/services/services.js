@@ -22,7 +22,7 @@ import { renderReservePills } from './reserve.js';
 import { containsWords, prepareSearch, rowsOf, searchInstances, wordsOf } from './search.js';
 import * as servicePage from './service-page.js';
 import { describeCallProblem } from '../calls/reports.js';
-import { isPlannedDeparture } from '../shared/activity.js';
+import { isPlannedDeparture, isUnexplainedDeparture } from '../shared/activity.js';
 import { renderPending } from '../shared/pending.js';
 import '../shared/service-messages.js';
 
@@ -30,12 +30,14 @@ addMessages({
   en: {
     'state.left': 'stopped normally',
     'state.left.drained': 'left while drained',
+    'state.gone': 'stopped or died',
     'state.lost': 'last instance lost',
     'state.missing': 'called, but no instance',
   },
   zh: {
     'state.left': '正常停止',
     'state.left.drained': '排空期间下线',
+    'state.gone': '已停止或异常下线',
     'state.lost': '最后一个实例掉线',
     'state.missing': '被调用，但没有实例',
   },
@@ -97,6 +99,11 @@ const MISSING = { key: 'state.missing', tone: '' };
 /** The tones that need attention, and then the conditions without such a tone. */
 const WORST_FIRST = ['bad', 'warn', 'trouble', 'state.planned', 'state.up', 'state.lanes'];
 
+function conditionAfter(name, lastDeparture) {
+  const key = isUnexplainedDeparture(lastDeparture) ? 'state.gone' : 'state.lost';
+  return PLANNED_ENDS[lastDeparture.cause] ?? { key, tone: toneOf(name) };
+}
+
 function rankOf({ name, trouble, condition }) {
   if (Object.values(PLANNED_ENDS).includes(condition)) {
     return WORST_FIRST.length;
@@ -117,7 +124,7 @@ function serviceRows(text) {
   const gone = [...vanishedServices()].map(([name, lastDeparture]) => ({
     name,
     lastDeparture,
-    condition: PLANNED_ENDS[lastDeparture.cause] ?? { key: 'state.lost', tone: toneOf(name) },
+    condition: conditionAfter(name, lastDeparture),
   }));
   const running = [...endpointsByService(isWanted)].map(([name, endpoints]) => ({
     name,

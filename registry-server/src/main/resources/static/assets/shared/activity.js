@@ -108,6 +108,9 @@ const TONES_WORST_FIRST = ['bad', 'warn', 'good', ''];
 /** Returns whether an instance stopped normally, or left while it was drained. */
 export const isPlannedDeparture = ({ cause }) => cause === 'CLOSED' || cause === 'DRAINED';
 
+/** Returns whether nothing shows if an instance has stopped or died. */
+export const isUnexplainedDeparture = ({ cause, mayBeStop }) => mayBeStop || cause === 'UNSEEN';
+
 /**
  * Returns the severity of an entry: 'good', 'warn', 'bad' if it needs attention, or '' for a normal
  * stop or a drain.
