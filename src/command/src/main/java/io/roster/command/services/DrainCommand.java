@@ -24,7 +24,7 @@ import picocli.CommandLine.Option;
 public final class DrainCommand extends StatusChangeCommand {
 
 	@Option(names = "--out-of-service",
-			description = "Set OUT_OF_SERVICE instead of DRAINING, for a process that keeps running. Its crash then does not count as a normal stop.")
+			description = "Set OUT_OF_SERVICE instead of DRAINING, for a process that keeps running. Its crash then does not count as planned.")
 	boolean staysRunning;
 
 	@Option(names = "--force", description = "Also drain the last usable instances of a service.")
