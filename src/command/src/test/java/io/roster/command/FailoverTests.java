@@ -82,7 +82,7 @@ class FailoverTests {
 	@CsvSource(delimiter = '|', textBlock = """
 			config set shop mode old  | PUT /config/shop/mode
 			config unset shop mode    | DELETE /config/shop/mode
-			drain shop a              | PATCH /services/shop/instances/a
+			drain shop a              | PATCH /services/shop/instances/a?unlessLast=true
 			revoke a --why x          | POST /lock-service/locks/a/leases/l1/revoke
 			revoke a --why x --force  | DELETE /lock-service/locks/a/leases/l1?reason=x
 			teams add red             | POST /teams
