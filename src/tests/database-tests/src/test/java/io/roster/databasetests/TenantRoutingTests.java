@@ -95,11 +95,11 @@ class TenantRoutingTests {
 	}
 
 	@Test
-	void aFencedTaskChecksTheTokensOfBothItsLocks() {
+	void aFencedTaskChecksOnlyTheTokenOfItsWrittenLock() {
 		asAcme(payments::task);
 		JdbcTemplate acme = new JdbcTemplate(ACME);
-		assertThat(acme.queryForList("select resource from roster_fencing_token", String.class)).contains("task",
-				"shop:task");
+		assertThat(acme.queryForList("select resource from roster_fencing_token", String.class)).contains("task")
+			.doesNotContain("shop:task");
 		acme.update("update roster_fencing_token set last_token = ? where resource = 'task'", Long.MAX_VALUE);
 		assertThatExceptionOfType(StaleTokenException.class).isThrownBy(() -> asAcme(payments::task));
 	}
