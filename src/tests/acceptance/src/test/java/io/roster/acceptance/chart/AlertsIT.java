@@ -21,6 +21,7 @@ import com.sun.net.httpserver.HttpsServer;
 import io.roster.acceptance.Http;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.console.DemoLocks;
+import io.roster.acceptance.console.PlayedTask;
 import io.roster.discovery.report.ReportOnConfig;
 import io.roster.discovery.report.ReportOnConfig.Refused;
 import io.roster.ensemble.DamagedData;
@@ -187,6 +188,20 @@ class AlertsIT {
 		client.report("Shop.mail", "SUCCEEDED", Instant.now(), 40);
 		awaitMetric("roster_tasks_failed", (tasks) -> tasks == 0);
 		Situation.once(this.healthy, during).assertFires("RosterTaskFailed", ofMinutes(1));
+	}
+
+	@Test
+	void aTaskHangs() throws Exception {
+		PlayedTask task = new PlayedTask(this.locks.uri(""), "Billing.close");
+		URI lease = task.hang();
+		Scrape during = awaitMetric("roster_tasks_missed", (tasks) -> {
+			// A task counts as reported only while its instance polls.
+			task.poll();
+			return tasks == 1;
+		});
+		Http.delete(lease);
+		awaitMetric("roster_tasks_missed", (tasks) -> tasks == 0);
+		Situation.once(this.healthy, during).assertFires("RosterTaskMissed", ofMinutes(1));
 	}
 
 	@Test
