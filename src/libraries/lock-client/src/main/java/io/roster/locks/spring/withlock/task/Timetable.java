@@ -39,7 +39,8 @@ record Timetable(List<Schedule> schedules) {
 		Map<String, Object> fields = new HashMap<>();
 		Optional.ofNullable(missed).ifPresent((due) -> fields.put("missedDue", due));
 		Optional.ofNullable(last).ifPresent((due) -> fields.put("lastDue", due));
-		Optional.ofNullable(next).ifPresent((due) -> fields.put("nextDue", due));
+		// As in a run record, this is when the task fires, not when its period begins.
+		earliest((schedule) -> schedule.startAfter(now)).ifPresent((start) -> fields.put("nextDue", start));
 		List<Instant> times = Stream.of(missed, last, next, (next != null) ? dueAfter(next) : null)
 			.<Instant>flatMap(Stream::ofNullable)
 			.toList();

@@ -31,9 +31,9 @@ class TimetableTests {
 	void aFixedRateHasNoDueTimesDuringItsInitialDelay() {
 		Timetable timetable = new Timetable(List.of(new Schedule.FixedRate(at(615), Duration.ofMinutes(1))));
 
-		assertThat(timetable.describe(at(300))).isEqualTo(Map.of("nextDue", at(600), "periodMs", 60_000L));
+		assertThat(timetable.describe(at(300))).isEqualTo(Map.of("nextDue", at(615), "periodMs", 60_000L));
 		assertThat(timetable.describe(at(661)))
-			.isEqualTo(Map.of("missedDue", at(600), "lastDue", at(660), "nextDue", at(720), "periodMs", 60_000L));
+			.isEqualTo(Map.of("missedDue", at(600), "lastDue", at(660), "nextDue", at(675), "periodMs", 60_000L));
 	}
 
 	@Test
