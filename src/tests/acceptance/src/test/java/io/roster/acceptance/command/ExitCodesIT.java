@@ -135,7 +135,7 @@ class ExitCodesIT {
 	/** The table finds that {@code status} has no alarm after this. */
 	@Test
 	@Order(2)
-	void theInstanceOfHelmTestStopsNormally() throws Exception {
+	void theInstanceOfHelmTestLeavesWhileDrained() throws Exception {
 		String script = Files.readString(Repository.root().resolve("helm/roster/templates/tests/registration.yaml"));
 		try (CuratorFramework client = CuratorFrameworkFactory.builder()
 			.connectString("127.0.0.1:" + this.zooKeeperPort)
@@ -152,7 +152,7 @@ class ExitCodesIT {
 			}
 		}
 		await().atMost(BOUND).until(() -> read("/events?service=helm-test-1").contains("LEFT"));
-		assertThat(read("/events?service=helm-test-1")).contains("CLOSED");
+		assertThat(read("/events?service=helm-test-1")).contains("\"cause\":\"DRAINED\"");
 		await().atMost(BOUND).until(() -> !read("/services").contains("helm-test-1"));
 	}
 
