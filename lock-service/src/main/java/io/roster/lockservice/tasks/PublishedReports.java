@@ -150,7 +150,7 @@ final class PublishedReports {
 			.toList());
 	}
 
-	/** What one replica says about a task. */
+	/** The report of one replica about a task. */
 	@JsonInclude(JsonInclude.Include.NON_NULL)
 	record Entry(String name, @Nullable String application, List<String> schedules, Task.@Nullable Missed missed) {
 

@@ -86,7 +86,7 @@ public enum Kind {
 	/** The level, unless a finding states another one. */
 	final Level level;
 
-	/** What follows "3 more", or {@code null} if each finding needs its own line. */
+	/** The words after "3 more", or {@code null} if each finding has its own line. */
 	final @Nullable String plural;
 
 	/** The command that shows all findings of this kind. */

@@ -109,7 +109,7 @@ class RequestedRunTests {
 
 	@Test
 	@Tag("slow")
-	@DisabledOnOs(OS.WINDOWS)
+	@DisabledOnOs(value = OS.WINDOWS, disabledReason = "Windows cannot send this signal")
 	void aSignalSaysThatTheRunContinues(@TempDir Path folder) throws Exception {
 		CountDownLatch followed = new CountDownLatch(1);
 		answerRun("RUNNING");

@@ -353,7 +353,7 @@ public final class Occurrence {
 	private record Skip(Reason reason, String detail) {
 	}
 
-	/** What an occurrence needs from the lock service. Only one method blocks. */
+	/** The calls of an occurrence to the lock service. Only one method blocks. */
 	interface Service {
 
 		boolean needsClaim();
