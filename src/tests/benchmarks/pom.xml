@@ -26,9 +26,13 @@
     <benchmark.factor>1</benchmark.factor>
     <!-- For the part "console": the jar of another build of registry-server, to compare the first paint with. -->
     <benchmark.console.peer/>
-    <!-- For the part "mutex": the path of etcd, or its name on the PATH. -->
+    <!-- The file for the results, relative to the root of the repository. -->
+    <benchmark.results>src/tests/benchmarks/target/results.txt</benchmark.results>
+    <!-- For the part "mutex": the paths of etcd and Valkey, or their names on the PATH, and the folder of PostgreSQL's programs. -->
     <benchmark.etcd>etcd</benchmark.etcd>
-    <!-- true: only the five main loads, with LockClient, REST, Curator and etcd, in about ten minutes for each ensemble. -->
+    <benchmark.valkey>valkey-server</benchmark.valkey>
+    <benchmark.postgresql>/usr/lib/postgresql/15/bin</benchmark.postgresql>
+    <!-- true: only the three main loads, with LockClient, REST and all peers, in about ten minutes for each ensemble. -->
     <benchmark.mutex.short>false</benchmark.mutex.short>
     <!-- For the part "sick": the time of each row, and the paths of the proxies. The part "mutex" also uses nginx. -->
     <benchmark.sick.seconds>120</benchmark.sick.seconds>
@@ -47,6 +51,8 @@
     <benchmark.consul>consul</benchmark.consul>
     <!-- For the part "console". -->
     <console.browser>/usr/bin/chromium</console.browser>
+    <redisson.version>4.9.0</redisson.version>
+    <shedlock-jdbc.version>7.12.0</shedlock-jdbc.version>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>
     <maven.install.skip>true</maven.install.skip>
   </properties>
@@ -184,6 +190,29 @@
       <artifactId>assertj-core</artifactId>
       <scope>test</scope>
     </dependency>
+    <!-- For the part "mutex". The other parts run without these and their dependencies: Benchmarks.ONLY_FOR_MUTEX lists the jars. -->
+    <dependency>
+      <groupId>org.redisson</groupId>
+      <artifactId>redisson</artifactId>
+      <version>${redisson.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>net.javacrumbs.shedlock</groupId>
+      <artifactId>shedlock-provider-jdbc-template</artifactId>
+      <version>${shedlock-jdbc.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.postgresql</groupId>
+      <artifactId>postgresql</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>
@@ -200,19 +229,17 @@
             </goals>
             <configuration>
               <skip>${benchmark.skip}</skip>
-              <!-- A process group of its own lets the benchmarks end all that they started: class ProcessGroup. -->
-              <executable>sh</executable>
+              <executable>${java.home}/bin/java</executable>
               <classpathScope>test</classpathScope>
               <arguments>
-                <argument>-c</argument>
-                <argument>command -v setsid &gt; /dev/null &amp;&amp; exec setsid "$@"; exec "$@"</argument>
-                <argument>benchmark</argument>
-                <argument>${java.home}/bin/java</argument>
                 <argument>-Xmx${benchmark.factor}g</argument>
                 <argument>-Dconsole.browser=${console.browser}</argument>
                 <argument>-Dbenchmark.factor=${benchmark.factor}</argument>
                 <argument>-Dbenchmark.console.peer=${benchmark.console.peer}</argument>
+                <argument>-Dbenchmark.results=${benchmark.results}</argument>
                 <argument>-Dbenchmark.etcd=${benchmark.etcd}</argument>
+                <argument>-Dbenchmark.valkey=${benchmark.valkey}</argument>
+                <argument>-Dbenchmark.postgresql=${benchmark.postgresql}</argument>
                 <argument>-Dbenchmark.mutex.short=${benchmark.mutex.short}</argument>
                 <argument>-Dbenchmark.sick.seconds=${benchmark.sick.seconds}</argument>
                 <argument>-Dbenchmark.call.clients=${benchmark.call.clients}</argument>

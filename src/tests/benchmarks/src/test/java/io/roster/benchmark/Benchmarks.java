@@ -1,14 +1,20 @@
 package io.roster.benchmark;
 
+import java.io.IOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
+import io.roster.acceptance.Java;
 import io.roster.acceptance.RunningApplication;
 import io.roster.acceptance.lockfaults.Witness;
 import io.roster.ensemble.LocalEnsemble;
@@ -31,6 +37,9 @@ import org.springframework.util.FileSystemUtils;
  * The {@link Factor} enlarges {@code balancer}, {@code fanout}, {@code propagation},
  * {@code grpc}, {@code registry}, {@code console}, {@code sick}, {@code mutex},
  * {@code leader} and {@code waiters}.
+ * <p>
+ * Each part runs in a JVM of its own, so that none pays for what another has left. If a
+ * part fails, the others still run, and the exit status is 1.
  */
 public final class Benchmarks {
 
@@ -39,6 +48,14 @@ public final class Benchmarks {
 	private static final Set<String> NOT_OF_DISCOVERY = Set.of("console", "eureka", "eureka-start", "eureka-kill",
 			"fleet", "callers", "idle", "scale", "scale-change", "sizes", "operations", "call", "sick", "reports",
 			"mutex", "leader", "waiters", "start", "single", "application", "distant-lock", "distant-start", "tls");
+
+	/**
+	 * Redisson, ShedLock, and the libraries that only they need. Spring's and Roster's
+	 * auto-configuration would react to them in the applications of the other parts.
+	 */
+	private static final List<String> ONLY_FOR_MUTEX = List.of("redisson-", "netty-codec-4", "netty-codec-protobuf-",
+			"netty-codec-marshalling-", "cache-api-", "rxjava-", "kryo-", "reflectasm-", "objenesis-", "minlog-",
+			"jodd-", "shedlock-", "spring-jdbc-", "spring-tx-", "HikariCP-", "postgresql-", "checker-qual-");
 
 	static {
 		PARTS.put("balancer", Benchmarks::balancer);
@@ -82,7 +99,6 @@ public final class Benchmarks {
 				(target, report) -> ApplicationStartBenchmark.run(target.connectString(), target.folder(), report, 3));
 		PARTS.put("distant-lock", Benchmarks::distantLock);
 		PARTS.put("distant-start", (target, report) -> DistantStartBenchmark.run(target.connectString(), report));
-		// The last one: the settings of members with TLS are those of the whole JVM.
 		PARTS.put("tls", Benchmarks::tls);
 	}
 
@@ -95,15 +111,14 @@ public final class Benchmarks {
 	 */
 	public static void main(String[] args) throws Exception {
 		Set<String> chosen = chosen((args.length > 0) ? args[0] : "all");
-		ProcessGroup.endWithThisProcess();
-		Thread.currentThread().setUncaughtExceptionHandler((thread, ex) -> {
-			// ZooKeeper would write it to its log, which is off.
-			ex.printStackTrace();
-			System.exit(1);
-		});
+		List<String> failed = new ArrayList<>();
 		Report.machine();
 		for (String members : List.of(((args.length > 1) ? args[1] : "1,3").split(",", -1))) {
-			measure(chosen, Integer.parseInt(members));
+			for (String part : PARTS.keySet()) {
+				if (chosen.contains(part) && !runPart(part, Integer.parseInt(members))) {
+					failed.add(part);
+				}
+			}
 			// their figures do not depend on the size of the ensemble
 			chosen.remove("application");
 			chosen.remove("start");
@@ -113,8 +128,10 @@ public final class Benchmarks {
 			chosen.remove("call");
 			chosen.remove("sick");
 		}
-		// what a peer has left behind must not keep this process
-		System.exit(0);
+		if (!failed.isEmpty()) {
+			Report.note("Failed parts: " + String.join(", ", failed));
+			System.exit(1);
+		}
 	}
 
 	private static Set<String> chosen(String only) {
@@ -135,18 +152,19 @@ public final class Benchmarks {
 		return chosen;
 	}
 
-	private static void measure(Set<String> chosen, int members) throws Exception {
-		Report report = Report.of(members);
-		for (Map.Entry<String, Part> part : PARTS.entrySet()) {
-			if (chosen.contains(part.getKey())) {
-				// one for each, so that none pays for what another has left
-				Path folder = Files.createTempDirectory("roster-benchmark");
-				try (LocalEnsemble ensemble = LocalEnsemble.start(members, folder, MemberTiming.DEFAULTS)) {
-					part.getValue().measure(new Target(ensemble, folder), report);
-				}
-				FileSystemUtils.deleteRecursively(folder);
-			}
-		}
+	/** Returns whether the part has succeeded. */
+	private static boolean runPart(String part, int members) throws IOException, InterruptedException {
+		List<String> without = part.equals("mutex") ? List.of() : ONLY_FOR_MUTEX;
+		List<String> command = new ArrayList<>(List.of(Java.executable()));
+		command.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
+		command.addAll(List.of("-classpath", ChildProcess.classPathWithout(without), OnePart.class.getName(), part,
+				Integer.toString(members)));
+		Report.note("Part " + part);
+		long start = System.nanoTime();
+		boolean succeeded = ProcessGroup.start(command).waitFor() == 0;
+		long seconds = Duration.ofNanos(System.nanoTime() - start).toSeconds();
+		Report.note("The part " + part + (succeeded ? " took " : " failed after ") + seconds + " s.");
+		return succeeded;
 	}
 
 	private static Figures balancer(Target target, Report report) throws Exception {
@@ -255,6 +273,38 @@ public final class Benchmarks {
 		if (!broken.isEmpty()) {
 			throw new IllegalStateException("broken: " + broken);
 		}
+	}
+
+	/** The JVM of one part. It ends when the benchmarks do. */
+	static final class OnePart {
+
+		private OnePart() {
+		}
+
+		/**
+		 * Measures.
+		 * @param args the part, and the size of the ensemble
+		 */
+		public static void main(String[] args) throws Exception {
+			ProcessGroup.endWithThisProcess();
+			ChildProcess.endWithInput();
+			Part part = Objects.requireNonNull(PARTS.get(args[0]));
+			int members = Integer.parseInt(args[1]);
+			Path folder = Files.createTempDirectory("roster-benchmark");
+			Thread.currentThread().setUncaughtExceptionHandler((thread, ex) -> {
+				// ZooKeeper would write it to its log, which is off.
+				ex.printStackTrace();
+				System.err.println("The logs of the servers are in " + folder);
+				System.exit(1);
+			});
+			try (LocalEnsemble ensemble = LocalEnsemble.start(members, folder, MemberTiming.DEFAULTS)) {
+				part.measure(new Target(ensemble, folder), Report.of(members));
+			}
+			FileSystemUtils.deleteRecursively(folder);
+			// what a peer has left behind must not keep this process
+			System.exit(0);
+		}
+
 	}
 
 	/**

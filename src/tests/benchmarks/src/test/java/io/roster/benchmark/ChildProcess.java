@@ -64,9 +64,16 @@ final class ChildProcess implements AutoCloseable {
 	 */
 	static ChildProcess launchWithout(List<String> libraries, List<String> options, Class<?> program,
 			String... arguments) throws IOException {
-		Path own = Path.of(program.getProtectionDomain().getCodeSource().getLocation().getPath());
+		List<String> jvm = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
+		jvm.addAll(options);
+		return launch(jvm, classPathWithout(libraries), program, arguments);
+	}
+
+	/** Returns this class path without the libraries of {@link #launchWithout}. */
+	static String classPathWithout(List<String> libraries) {
+		Path own = Path.of(ChildProcess.class.getProtectionDomain().getCodeSource().getLocation().getPath());
 		Path checkout = own.resolve("../../../../..").normalize();
-		String classPath = Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
+		return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
 			.map((entry) -> Path.of(entry).toAbsolutePath().normalize())
 			.filter((entry) -> {
 				String name = entry.startsWith(checkout) ? ROSTER : String.valueOf(entry.getFileName());
@@ -74,9 +81,6 @@ final class ChildProcess implements AutoCloseable {
 			})
 			.map(Path::toString)
 			.collect(Collectors.joining(File.pathSeparator));
-		List<String> jvm = new ArrayList<>(List.of("-XX:TieredStopAtLevel=1"));
-		jvm.addAll(options);
-		return launch(jvm, classPath, program, arguments);
 	}
 
 	/** With all that makes it fast in the long run. */

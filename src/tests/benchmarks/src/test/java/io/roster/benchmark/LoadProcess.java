@@ -32,6 +32,11 @@ final class LoadProcess implements AutoCloseable {
 		return this;
 	}
 
+	/** ShedLock cannot wait, so its clients cannot share a lock. */
+	boolean canRun(Load load) {
+		return !this.kind.equals("shedlock") || load.locks().endsWith("*");
+	}
+
 	void run(Load load, Duration time) throws Exception {
 		start(load, time);
 		awaitEnd();

@@ -59,9 +59,10 @@ final class LockLoad {
 	 * answered with {@link Outcomes#toString()}. A load is written as
 	 * {@link Load#toString()}.
 	 * @param args {@code client}, {@code http}, {@code axios} or {@code java} and the
-	 * address of a lock service, {@code curator} and an ensemble, or {@code etcd} and the
-	 * addresses of its members; then, for TLS, the file with the certificate of the
-	 * server
+	 * address of a lock service, {@code curator} and an ensemble, {@code etcd},
+	 * {@code redisson} or {@code durable-redisson} and the addresses of the servers, or
+	 * {@code shedlock} and a JDBC URL; then, for TLS, the file with the certificate of
+	 * the server
 	 */
 	public static void main(String[] args) throws Exception {
 		if (args.length > 2) {
@@ -88,6 +89,14 @@ final class LockLoad {
 		}
 		if (kind.equals("etcd")) {
 			EtcdPairs pairs = new EtcdPairs(address);
+			return pairs::pair;
+		}
+		if (kind.endsWith("redisson")) {
+			RedissonPairs pairs = new RedissonPairs(address);
+			return pairs::pair;
+		}
+		if (kind.equals("shedlock")) {
+			ShedLockPairs pairs = new ShedLockPairs(address);
 			return pairs::pair;
 		}
 		Coordination coordination = Fixtures.connect(address);

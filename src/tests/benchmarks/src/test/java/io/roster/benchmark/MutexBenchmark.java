@@ -5,11 +5,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Function;
 import java.util.stream.Stream;
 
 import io.roster.acceptance.RunningApplication;
@@ -19,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Acquire and give back, as fast as the clients can, and then at a fixed rate:
  * {@code LockClient}, and plain HTTP with a connection for each client, against Curator's
- * {@code InterProcessMutex} on the same ensemble, and against the locks of etcd. Each
- * load runs in a process of its own. After the {@link WarmUp}, the processes take turns
- * in many short rounds, so that a slow minute of the machine slows all of them. A round
- * includes the start and the end of its clients. Without
- * {@code -Dbenchmark.mutex.short=true}, the part also measures holds of 5 ms, a fixed
- * rate, a semaphore, and nginx.
+ * {@code InterProcessMutex} on the same ensemble, and against the locks of etcd, of
+ * Redisson ({@link RedissonPairs}) and of ShedLock ({@link ShedLockPairs}). Redisson runs
+ * twice: on one Valkey server with its defaults, and on as many durable servers as the
+ * ensemble has members. Each load runs in a process of its own. After the {@link WarmUp},
+ * the processes take turns in many short rounds, so that a slow minute of the machine
+ * slows all of them. A round includes the start and the end of its clients. Without
+ * {@code -Dbenchmark.mutex.short=true}, the part also measures 640 clients, holds of 5
+ * ms, a fixed rate, a semaphore, and nginx.
  * <p>
  * The HTTP clients send the headers of different libraries, but use none: they write to a
  * socket. So they need less processor time than an application, and than
@@ -39,7 +39,13 @@ final class MutexBenchmark implements AutoCloseable {
 
 	private static final Duration ROUND = Duration.ofMillis(SHORT ? 1_500 : 3_000);
 
-	private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(Factor.divide(SHORT ? 220 : 900));
+	/** For all peers together. Only their clients have code to compile. */
+	private static final Duration LONGEST_PEER_WARM_UP = Duration.ofSeconds(Factor.divide(SHORT ? 150 : 400));
+
+	/** lock-service needs minutes of full load. */
+	private static final Duration SHORTEST_WARM_UP = Duration.ofSeconds(Factor.divide(160));
+
+	private static final Duration LONGEST_WARM_UP = Duration.ofSeconds(Factor.divide(SHORT ? 200 : 800));
 
 	private static final int PERMITS = 8;
 
@@ -62,9 +68,11 @@ final class MutexBenchmark implements AutoCloseable {
 		}
 		LOADS.put("64 clients, own locks", OWN_LOCKS);
 		LOADS.put("64 clients, one lock", ONE_LOCK);
-		int clients = Factor.ENLARGED ? Factor.multiply(64) : 640;
-		LOADS.put(clients + " clients, own locks", new Load(clients, "own*", 0));
-		LOADS.put(clients + " clients, one lock", new Load(clients, "one", 0));
+		if (Factor.ENLARGED || !SHORT) {
+			int clients = Factor.ENLARGED ? Factor.multiply(64) : 640;
+			LOADS.put(clients + " clients, own locks", new Load(clients, "own*", 0));
+			LOADS.put(clients + " clients, one lock", new Load(clients, "one", 0));
+		}
 		if (!SHORT) {
 			LOADS.put("64 clients, own locks, held for 5 ms", new Load(64, "own*", 0, 5));
 			LOADS.put("64 clients, one lock, held for 5 ms", new Load(64, "one", 0, 5));
@@ -92,11 +100,18 @@ final class MutexBenchmark implements AutoCloseable {
 	}
 
 	static void run(RunningApplication service, String connectString, Path folder, Report report) throws Exception {
-		try (EtcdCluster etcd = EtcdCluster.start(connectString.split(",", -1).length, folder, report);
+		int members = connectString.split(",", -1).length;
+		try (EtcdCluster etcd = EtcdCluster.start(members, folder, report);
+				ValkeyServers valkey = ValkeyServers.startWithDefaults(folder, report);
+				ValkeyServers durableValkey = ValkeyServers.startDurable(members, folder, report);
+				PostgresServer postgres = PostgresServer.start(folder, report);
 				ReverseProxy nginx = SHORT ? null : ReverseProxy.start(service.uri(""), folder, report);
 				MutexBenchmark benchmark = new MutexBenchmark(service, report)) {
 			benchmark.startRestClients(nginx);
-			benchmark.startPeers(connectString, etcd);
+			benchmark.startCuratorAndEtcd(connectString, etcd);
+			benchmark.startRedisson("Redisson", "redisson", valkey);
+			benchmark.startRedisson("durable Redisson", "durable-redisson", durableValkey);
+			benchmark.startShedLock(postgres);
 			benchmark.measure();
 		}
 	}
@@ -115,11 +130,25 @@ final class MutexBenchmark implements AutoCloseable {
 		}
 	}
 
-	private void startPeers(String connectString, @Nullable EtcdCluster etcd) throws IOException {
+	private void startCuratorAndEtcd(String connectString, @Nullable EtcdCluster etcd) throws IOException {
 		this.peers.put("Curator", new LoadProcess("curator", connectString));
 		if (etcd != null) {
 			etcd.awaitReady();
 			this.peers.put("etcd", new LoadProcess("etcd", etcd.clientUrls()));
+		}
+	}
+
+	private void startRedisson(String name, String kind, @Nullable ValkeyServers valkey) throws IOException {
+		if (valkey != null) {
+			valkey.awaitReady();
+			this.peers.put(name, new LoadProcess(kind, valkey.urls()));
+		}
+	}
+
+	private void startShedLock(@Nullable PostgresServer postgres) throws IOException {
+		if (postgres != null) {
+			postgres.awaitReady();
+			this.peers.put("ShedLock", new LoadProcess("shedlock", postgres.url()));
 		}
 	}
 
@@ -132,16 +161,9 @@ final class MutexBenchmark implements AutoCloseable {
 		for (LoadProcess process : all()) {
 			process.awaitReady();
 		}
-		this.report.row("warm-up", WarmUp.run(all(), List.of(OWN_LOCKS, ONE_LOCK, ALONE), LONGEST_WARM_UP), "", "");
+		warmUp();
 		for (Map.Entry<String, Load> load : LOADS.entrySet()) {
-			Map<LoadProcess, Rounds> byProcess = new HashMap<>();
-			Function<LoadProcess, Rounds> rounds = (process) -> byProcess.computeIfAbsent(process,
-					(key) -> rounds(key, load.getValue()));
-			takeTurns(all().stream().map(rounds).toList());
-			this.peers.forEach((peer, theirs) -> this.ours.forEach(
-					(way, process) -> row(load.getKey() + way, rounds.apply(process), peer, rounds.apply(theirs))));
-			this.ours.forEach((way, process) -> this.report.row(load.getKey() + way + ", processor time for a pair",
-					rounds.apply(process).processorTimes(), "", ""));
+			compare(load.getKey(), load.getValue());
 		}
 		if (!SHORT) {
 			this.client.forget();
@@ -150,6 +172,32 @@ final class MutexBenchmark implements AutoCloseable {
 			takeTurns(List.of(semaphore, mutex));
 			row("64 clients, one semaphore of " + PERMITS, semaphore, "mutex", mutex);
 		}
+	}
+
+	private void warmUp() throws Exception {
+		List<Load> loads = List.of(OWN_LOCKS, ONE_LOCK, ALONE);
+		String ofPeers = WarmUp.run(List.copyOf(this.peers.values()), loads, Duration.ZERO, LONGEST_PEER_WARM_UP);
+		String ofRoster = WarmUp.run(List.copyOf(this.ours.values()), loads, SHORTEST_WARM_UP, LONGEST_WARM_UP);
+		this.report.row("warm-up", ofRoster, ofPeers, "");
+	}
+
+	private void compare(String name, Load load) throws Exception {
+		Map<String, Rounds> byWay = rounds(this.ours, load);
+		Map<String, Rounds> byPeer = rounds(this.peers, load);
+		takeTurns(Stream.concat(byWay.values().stream(), byPeer.values().stream()).toList());
+		byPeer.forEach((peer, theirs) -> byWay.forEach((way, roster) -> row(name + way, roster, peer, theirs)));
+		byWay.forEach((way, roster) -> this.report.row(name + way + ", processor time for a pair",
+				roster.processorTimes(), "", ""));
+	}
+
+	private Map<String, Rounds> rounds(Map<String, LoadProcess> processes, Load load) {
+		Map<String, Rounds> rounds = new LinkedHashMap<>();
+		processes.forEach((name, process) -> {
+			if (process.canRun(load)) {
+				rounds.put(name, rounds(process, load));
+			}
+		});
+		return rounds;
 	}
 
 	private Rounds rounds(LoadProcess process, Load load) {

@@ -12,12 +12,14 @@ import io.roster.acceptance.Repository;
 
 /**
  * Prints the rows of the results, each when it is known, and writes them to
- * {@code target/results.txt}. A time is given as its median, its 99th percentile and how
- * many were measured; the ratio is that of the medians.
+ * {@code target/results.txt}, or to {@code -Dbenchmark.results}. A time is given as its
+ * median, its 99th percentile and how many were measured; the ratio is that of the
+ * medians.
  */
 final class Report {
 
-	private static final Path FILE = Repository.root().resolve("src/tests/benchmarks/target/results.txt");
+	private static final Path FILE = Repository.root()
+		.resolve(System.getProperty("benchmark.results", "src/tests/benchmarks/target/results.txt"));
 
 	private final int members;
 
@@ -35,6 +37,11 @@ final class Report {
 		print("%s, %d processors (%s), JDK %s, heap %,d MB; everything on this machine%s%n",
 				System.getProperty("os.name"), Runtime.getRuntime().availableProcessors(), processor(),
 				Runtime.version(), memory, factor);
+	}
+
+	/** Prints a paragraph between the tables. */
+	static void note(String text) {
+		print("%n%s%n", text);
 	}
 
 	private static String processor() {

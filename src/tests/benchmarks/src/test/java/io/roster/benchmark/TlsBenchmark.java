@@ -113,7 +113,8 @@ final class TlsBenchmark {
 	}
 
 	private static Told measure(LoadProcess process) throws Exception {
-		System.out.println("Warm-up: " + WarmUp.run(List.of(process), List.of(LOAD), Duration.ofMinutes(3)));
+		System.out
+			.println("Warm-up: " + WarmUp.run(List.of(process), List.of(LOAD), Duration.ZERO, Duration.ofMinutes(3)));
 		process.run(LOAD, ROUND);
 		return process.tell(LOAD);
 	}

@@ -30,17 +30,22 @@ final class WarmUp {
 
 	/**
 	 * Lets the processes take turns. A process stops when its rate is steady.
+	 * @param shortest the time before which no process stops, because noise can hide a
+	 * slow rise
 	 * @param longest the time after which no further turn begins
 	 * @return how long the warm-up took, and whether all rates are steady
 	 */
-	static String run(List<LoadProcess> processes, List<Load> loads, Duration longest) throws Exception {
+	static String run(List<LoadProcess> processes, List<Load> loads, Duration shortest, Duration longest)
+			throws Exception {
 		long start = System.nanoTime();
 		List<WarmUp> rising = new ArrayList<>(processes.stream().map(WarmUp::new).toList());
 		while (!rising.isEmpty() && System.nanoTime() - start < longest.toNanos()) {
 			for (WarmUp each : rising) {
-				each.takeTurn(loads);
+				each.takeTurn(loads.stream().filter(each.process::canRun).toList());
 			}
-			rising.removeIf(WarmUp::isSteady);
+			if (System.nanoTime() - start >= shortest.toNanos()) {
+				rising.removeIf(WarmUp::isSteady);
+			}
 		}
 		return Duration.ofNanos(System.nanoTime() - start).toSeconds() + " s, "
 				+ (rising.isEmpty() ? "all rates are steady"
