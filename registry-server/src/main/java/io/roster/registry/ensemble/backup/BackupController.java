@@ -11,6 +11,7 @@ import io.roster.ensemble.EmbeddedMember;
 import io.roster.http.access.AuditLog;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.access.acl.AclProperties;
+import io.roster.registry.config.FreshReads;
 import io.roster.registry.ensemble.backup.MemberArchive.LogState;
 import io.roster.registry.shared.ZnodeRoots;
 import io.roster.registry.shared.changes.Author;
@@ -53,14 +54,17 @@ class BackupController {
 
 	private final ChangeLog changes;
 
+	private final FreshReads configuration;
+
 	private final String lockRoot;
 
 	BackupController(Coordination coordination, ZnodeRoots roots, AclProperties acl, ChangeLog changes,
-			ObjectProvider<EmbeddedMember> member) {
+			FreshReads configuration, ObjectProvider<EmbeddedMember> member) {
 		String connectString = coordination.client().getZookeeperClient().getCurrentConnectionString();
 		EnsembleUse use = EnsembleUse.of(connectString, member.getIfAvailable() != null, acl);
 		this.backups = new Backups(coordination, roots, acl.teams(), use, Clock.systemUTC());
 		this.changes = changes;
+		this.configuration = configuration;
 		this.lockRoot = roots.locks();
 	}
 
@@ -82,7 +86,7 @@ class BackupController {
 					defaultValue = "false") boolean partial,
 			HttpServletResponse response) throws IOException, KeeperException, InterruptedException {
 		try (SnapshotWriter snapshot = new SnapshotWriter()) {
-			int leftOut = this.backups.backUp(snapshot, partial);
+			int leftOut = this.backups.backUp(snapshot, this.configuration.snapshot().records(), partial);
 			response.setContentType(MediaType.APPLICATION_OCTET_STREAM_VALUE);
 			response.setHeader("Roster-Znodes", Integer.toString(snapshot.count()));
 			response.setHeader("Roster-Left-Out", Integer.toString(leftOut));

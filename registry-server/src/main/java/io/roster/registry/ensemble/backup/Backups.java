@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 
 import io.roster.coordination.Coordination;
+import io.roster.coordination.Snapshot;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.ZnodeGrant;
 import io.roster.coordination.znode.SeparateSession;
@@ -60,13 +61,15 @@ final class Backups {
 	/**
 	 * Writes all non-ephemeral znodes to the given snapshot. Unreadable znodes of teams
 	 * and of running applications are always skipped, and are not counted.
+	 * @param history the mirror of the configuration's history, which only supplies sizes
 	 * @param isPartial whether to skip other unreadable or oversized znodes instead of
 	 * failing. An unreadable {@code /} or {@code /roster} always fails the backup
 	 * @return the number of skipped znodes, not counting their descendants
 	 */
-	int backUp(SnapshotWriter target, boolean isPartial) throws KeeperException, IOException, InterruptedException {
+	int backUp(SnapshotWriter target, Snapshot history, boolean isPartial)
+			throws KeeperException, IOException, InterruptedException {
 		try (SeparateSession session = openSession()) {
-			PathList missing = new EnsembleReader(session, this.roots, target).readAll(this.configuredTeams);
+			PathList missing = new EnsembleReader(session, this.roots, history, target).readAll(this.configuredTeams);
 			if (missing.count() > 0 && !isPartial) {
 				throw Problem.BACKUP_PARTIAL.exception(
 						"Roster's ZooKeeper user cannot read these znodes, and all below them: " + missing + ".");

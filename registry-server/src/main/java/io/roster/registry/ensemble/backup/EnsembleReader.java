@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
+import io.roster.coordination.Snapshot;
 import io.roster.coordination.znode.SeparateSession;
 import io.roster.registry.access.acl.AclProperties.Team;
 import io.roster.registry.ensemble.backup.ZnodeReads.Content;
@@ -42,11 +43,11 @@ final class EnsembleReader {
 	/** The records and their instances, which are copied last, by the record's path. */
 	private final Map<String, List<Head>> registrations = new HashMap<>();
 
-	EnsembleReader(SeparateSession session, ZnodeRoots roots, SnapshotWriter target) {
+	EnsembleReader(SeparateSession session, ZnodeRoots roots, Snapshot history, SnapshotWriter target) {
 		this.session = session;
 		this.roots = roots;
 		this.target = target;
-		this.reads = new ZnodeReads(session, roots, this.teams);
+		this.reads = new ZnodeReads(session, roots, this.teams, history);
 	}
 
 	/**
@@ -79,6 +80,7 @@ final class EnsembleReader {
 			// Traverse depth-first, to keep the queue of unread paths short.
 			paths.add(this.unread.removeLast());
 		}
+		List<Head> newParents = new ArrayList<>();
 		for (List<Head> batch : ZnodeReads.batches(this.reads.readHeads(paths))) {
 			for (Content content : this.reads.read(batch)) {
 				String record = CheckedInstances.recordOf(this.roots.instances(), content.head().path(),
@@ -86,20 +88,28 @@ final class EnsembleReader {
 				if (record != null) {
 					this.registrations.computeIfAbsent(record, (_) -> new ArrayList<>()).add(content.head());
 				}
+				else if (content.hasUnlistedChildren()) {
+					newParents.add(content.head());
+				}
 				else {
 					copy(content);
 				}
 			}
 		}
+		copyBatches(ZnodeReads.batches(newParents));
 	}
 
 	private void copyRegistrations() throws KeeperException, IOException, InterruptedException {
-		for (List<Head> batch : ZnodeReads.batchesOfGroups(this.registrations.values())) {
+		copyBatches(ZnodeReads.batchesOfGroups(this.registrations.values()));
+		this.registrations.clear();
+	}
+
+	private void copyBatches(List<List<Head>> batches) throws KeeperException, IOException, InterruptedException {
+		for (List<Head> batch : batches) {
 			for (Content content : this.reads.read(batch)) {
 				copy(content);
 			}
 		}
-		this.registrations.clear();
 	}
 
 	private void copy(Content content) throws KeeperException, IOException, InterruptedException {

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
 import io.roster.coordination.Node;
+import io.roster.coordination.Snapshot;
 import io.roster.coordination.znode.Reply;
 import io.roster.coordination.znode.RequestOutcome;
 import io.roster.coordination.znode.SeparateSession;
@@ -30,9 +31,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * Reads znodes for a backup, and lists those that cannot be read. All methods block.
  * <p>
- * Each znode costs one request for its ACL. ZooKeeper cannot read ACLs in batches, and no
+ * A znode costs one request for its ACL. ZooKeeper cannot read ACLs in batches, and no
  * field of a stat shows which ACL a znode was created with. That reply also has the stat,
  * whose sizes limit the batches in which data and children are read.
+ * <p>
+ * The configuration's history is the exception, because it has most znodes and a restore
+ * never writes it. Its znodes are saved with the ACL of its root, and their sizes come
+ * from this replica's mirror. Only a znode that the mirror lacks costs a request.
  */
 @RequiredArgsConstructor
 final class ZnodeReads {
@@ -63,6 +68,12 @@ final class ZnodeReads {
 
 	private final Set<String> teams;
 
+	/** The mirrored history, which may be incomplete or out of date. */
+	private final Snapshot history;
+
+	/** The ACL of the history's root, which is read before its descendants. */
+	private @Nullable List<ACL> historyAcl;
+
 	/** The znodes that are too large, or that this process may not read. */
 	final PathList missing = new PathList(20);
 
@@ -85,12 +96,14 @@ final class ZnodeReads {
 		for (int from = 0; from < paths.size(); from += BlockingReplies.MAX_REQUESTS_IN_FLIGHT) {
 			int to = Math.min(paths.size(), from + BlockingReplies.MAX_REQUESTS_IN_FLIGHT);
 			List<PendingHead> requests = paths.subList(from, to).stream().map(this::requestHead).toList();
-			// Replies arrive in order, so waiting for the last one saves many wake-ups.
-			BlockingReplies.await(requests.getLast().reply());
+			// Waiting once for all replies saves many wake-ups.
+			BlockingReplies.await(CompletableFuture
+				.allOf(requests.stream().map(PendingHead::reply).toArray(CompletableFuture[]::new)));
 			for (PendingHead request : requests) {
 				Reply reply = BlockingReplies.await(request.reply());
 				if (checkReadable(request.path(), reply)) {
-					Head head = new Head(request.path(), request.acl(), Objects.requireNonNull(reply.node().stat()));
+					Head head = new Head(request.path(), aclToSave(request),
+							Objects.requireNonNull(reply.node().stat()));
 					if (checkSavable(head)) {
 						heads.add(head);
 					}
@@ -104,8 +117,41 @@ final class ZnodeReads {
 	}
 
 	private PendingHead requestHead(String path) {
+		Stat mirrored = mirroredStat(path);
+		if (mirrored != null) {
+			Node node = new Node(path, mirrored.getCzxid(), mirrored, null);
+			return new PendingHead(path, List.of(), CompletableFuture.completedFuture(Reply.done(List.of(node))));
+		}
 		List<ACL> acl = new ArrayList<>();
 		return new PendingHead(path, acl, this.session.znodes().readAcl(path, acl::addAll));
+	}
+
+	/**
+	 * Returns a stat with only the sizes of a znode of the history, if they are known.
+	 */
+	private @Nullable Stat mirroredStat(String path) {
+		if (!ZnodeRoots.isBelow(path, ZnodeRoots.CONFIG_HISTORY)) {
+			return null;
+		}
+		Stat mirrored = this.history.node(path).map(Node::stat).orElse(null);
+		if (mirrored == null) {
+			return null;
+		}
+		Stat sizes = new Stat();
+		sizes.setDataLength(mirrored.getDataLength());
+		// A mirror does not read a parent again when its children change.
+		sizes.setNumChildren(this.history.children(path).size());
+		return sizes;
+	}
+
+	private List<ACL> aclToSave(PendingHead request) {
+		if (ZnodeRoots.isBelow(request.path(), ZnodeRoots.CONFIG_HISTORY)) {
+			return Objects.requireNonNull(this.historyAcl);
+		}
+		if (request.path().equals(ZnodeRoots.CONFIG_HISTORY)) {
+			this.historyAcl = request.acl();
+		}
+		return request.acl();
 	}
 
 	private boolean checkSavable(Head head) {
@@ -258,6 +304,11 @@ final class ZnodeReads {
 	/** A znode with its data and the paths of its children. */
 	@SuppressWarnings("ArrayRecordComponent") // read once
 	record Content(Head head, byte @Nullable [] data, List<String> children) {
+
+		/** Returns whether the znode got its first child after its head was read. */
+		boolean hasUnlistedChildren() {
+			return this.head.hasChildren() && this.children.isEmpty();
+		}
 
 		StoredZnode toStored() {
 			return StoredZnode.of(this.head.path(), this.data, this.head.acl(), this.head.stat());

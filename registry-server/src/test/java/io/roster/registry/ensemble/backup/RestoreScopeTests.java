@@ -254,10 +254,10 @@ class RestoreScopeTests {
 		return backUp(this.backups, folder);
 	}
 
-	private static Path backUp(Backups source, Path folder) throws Exception {
+	private Path backUp(Backups source, Path folder) throws Exception {
 		Path file = folder.resolve("backup");
 		try (SnapshotWriter snapshot = new SnapshotWriter(); OutputStream out = Files.newOutputStream(file)) {
-			source.backUp(snapshot, false);
+			source.backUp(snapshot, Site.historyOf(this.roster), false);
 			snapshot.transferTo(out);
 		}
 		return file;

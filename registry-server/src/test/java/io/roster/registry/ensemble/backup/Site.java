@@ -16,11 +16,17 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 import io.roster.coordination.Coordination;
 import io.roster.coordination.CoordinationOptions;
 import io.roster.coordination.DigestCredentials;
+import io.roster.coordination.Mirror;
+import io.roster.coordination.MirrorOptions;
+import io.roster.coordination.Snapshot;
 import io.roster.coordination.ZnodeAccess;
 import io.roster.coordination.acl.AclKeeper;
 import io.roster.coordination.acl.AclPlan;
@@ -33,10 +39,13 @@ import io.roster.registry.shared.ZnodeRoots;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
+import org.apache.zookeeper.client.FourLetterWordMain;
 import org.awaitility.Awaitility;
 import org.jspecify.annotations.Nullable;
 
 import org.springframework.util.FileSystemUtils;
+
+import static org.assertj.core.api.Assertions.assertThat;
 
 /**
  * A real ensemble with two replicas of the locks and one for each team, and what an
@@ -199,10 +208,26 @@ final class Site implements AutoCloseable {
 		Path file = Files.createTempFile(this.folder, "backup", ".snapshot");
 		try (SnapshotWriter snapshot = new SnapshotWriter(); OutputStream out = Files.newOutputStream(file)) {
 			connected((connection) -> new Backups(connection, ROOTS, TEAMS, EnsembleUse.EXCLUSIVE, this.clock)
-				.backUp(snapshot, false));
+				.backUp(snapshot, historyOf(connection), false));
 			snapshot.transferTo(out);
 		}
 		return file;
+	}
+
+	/** Mirrors the configuration's history once, with the options of registry-server. */
+	static Snapshot historyOf(Coordination connection) throws Exception {
+		try (Mirror mirror = connection.mirror(ZnodeRoots.CONFIG_HISTORY, MirrorOptions.withDataOfLastChildren(2))) {
+			return mirror.firstSnapshot().get(1, TimeUnit.MINUTES);
+		}
+	}
+
+	/** Asks the only member, because all members in a JVM share their metrics. */
+	static long requestsTo(LocalEnsemble ensemble) throws Exception {
+		String[] address = ensemble.connectString().split(":", -1);
+		String answer = FourLetterWordMain.send4LetterWord(address[0], Integer.parseInt(address[1]), "srvr");
+		Matcher received = Pattern.compile("Received: (\\d+)").matcher(answer);
+		assertThat(received.find()).as(answer).isTrue();
+		return Long.parseLong(received.group(1));
 	}
 
 	RestoreView restore(Path backup, boolean isDryRun) throws Exception {

@@ -16,8 +16,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 import io.roster.coordination.Coordination;
@@ -30,7 +28,6 @@ import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.Op;
 import org.apache.zookeeper.ZooDefs.Ids;
 import org.apache.zookeeper.ZooDefs.Perms;
-import org.apache.zookeeper.client.FourLetterWordMain;
 import org.apache.zookeeper.data.ACL;
 import org.apache.zookeeper.data.Stat;
 import org.junit.jupiter.api.AfterEach;
@@ -111,9 +108,9 @@ class WholeStepsTests {
 
 	@Test
 	void aBackupHasTheAclOfEachZnodeAndTheDifferenceBetweenNoDataAndEmptyData() throws Exception {
-		List<String> records = createValues("/roster/config/shop/price", 3);
+		List<String> records = createValues("/config/shop", 3);
 		List<ACL> readOnly = new ArrayList<>(List.of(new ACL(Perms.READ, Ids.ANYONE_ID_UNSAFE)));
-		String other = "/roster/config/shop/price/other";
+		String other = "/config/shop/other";
 		this.nodes.commit(List.of(Op.create(other, null, readOnly, CreateMode.PERSISTENT)));
 		Map<String, StoredZnode> saved = contentOf(backUp());
 		assertThat(znode(saved, other).acl()).isEqualTo(readOnly);
@@ -125,12 +122,12 @@ class WholeStepsTests {
 	void backupAndRestoreReadInBatches() throws Exception {
 		createValues("/config/shop", 1_200);
 		createValues("/other", 500);
-		long before = requests();
+		long before = Site.requestsTo(this.ensemble);
 		Path backup = backUp();
-		assertThat(requests() - before).isBetween(1_700L, 1_800L);
-		before = requests();
+		assertThat(Site.requestsTo(this.ensemble) - before).isBetween(1_700L, 1_800L);
+		before = Site.requestsTo(this.ensemble);
 		assertThat(restore(backup, false).changed().count()).isZero();
-		assertThat(requests() - before).isLessThan(200);
+		assertThat(Site.requestsTo(this.ensemble) - before).isLessThan(200);
 	}
 
 	@Test
@@ -195,15 +192,6 @@ class WholeStepsTests {
 		}
 	}
 
-	/** Asks this test's member, because all members in a JVM share their metrics. */
-	private long requests() throws Exception {
-		String[] address = this.ensemble.connectString().split(":", -1);
-		String answer = FourLetterWordMain.send4LetterWord(address[0], Integer.parseInt(address[1]), "srvr");
-		Matcher received = Pattern.compile("Received: (\\d+)").matcher(answer);
-		assertThat(received.find()).as(answer).isTrue();
-		return Long.parseLong(received.group(1));
-	}
-
 	private static StoredZnode znode(Map<String, StoredZnode> content, String path) {
 		return requireNonNull(content.get(path), path);
 	}
@@ -223,7 +211,7 @@ class WholeStepsTests {
 	private Path backUp() throws Exception {
 		Path file = Files.createTempFile(this.folder, "backup", ".snapshot");
 		try (SnapshotWriter snapshot = new SnapshotWriter(); OutputStream out = Files.newOutputStream(file)) {
-			this.backups.backUp(snapshot, false);
+			this.backups.backUp(snapshot, Site.historyOf(this.connection), false);
 			snapshot.transferTo(out);
 		}
 		return file;
