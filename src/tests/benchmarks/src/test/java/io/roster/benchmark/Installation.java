@@ -5,6 +5,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,19 +27,27 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * What a server holds for the part "operations". At the size 1, each shape has 1,500
- * instances with their {@link InstanceZnodes}, 9,000 values, and 1,000 held leases. The
- * size multiplies the numbers of services and locks. Each service is also an application.
+ * instances with their {@link InstanceZnodes}, 9,000 values, 1,000 held leases, and 100
+ * scheduled tasks with 20 runs each. The size multiplies the numbers of services, locks
+ * and tasks. Each service is also an application.
  */
-record Installation(int services, int instancesEach, int valuesEach, int locks, int holdersEach) {
+record Installation(int services, int instancesEach, int valuesEach, int locks, int holdersEach, int tasks) {
 
-	private static final Map<String, Installation> SHAPES = Map.of("usual", new Installation(150, 10, 60, 1_000, 1),
-			"huge", new Installation(3, 500, 3_000, 2, 500), "tiny", new Installation(1_500, 1, 6, 1_000, 1));
+	private static final Map<String, Installation> SHAPES = Map.of("usual",
+			new Installation(150, 10, 60, 1_000, 1, 100), "huge", new Installation(3, 500, 3_000, 2, 500, 100), "tiny",
+			new Installation(1_500, 1, 6, 1_000, 1, 100));
 
 	/** A step must fit into one transaction. */
 	private static final int VALUES_OF_A_STEP = 500;
 
 	/** Each of these releases changes another third of the values. */
 	private static final int RELEASES = 3;
+
+	/** The number of runs that the server keeps of a task. */
+	private static final int RUNS_OF_A_TASK = 20;
+
+	/** Leaves room below the highest {@code roster.locks.max-tasks}. */
+	private static final int MAX_TASKS = 3_900;
 
 	static Installation of(String shape, double size) {
 		Installation one = SHAPES.get(shape);
@@ -47,7 +56,8 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 					"The shape must be one of " + SHAPES.keySet() + ", and the size above 0: " + shape + ", " + size);
 		}
 		return new Installation((int) Math.ceil(one.services * size), one.instancesEach, one.valuesEach,
-				(int) Math.ceil(one.locks * size), one.holdersEach);
+				(int) Math.ceil(one.locks * size), one.holdersEach,
+				(int) Math.min(MAX_TASKS, Math.ceil(one.tasks * size)));
 	}
 
 	String service(int number) {
@@ -83,6 +93,7 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		Parallel.forEach(IntStream.range(0, instances), (n) -> commit(own, instance(n)));
 		Parallel.forEach(IntStream.range(0, this.locks * this.holdersEach), (n) -> acquire(server, n));
 		Parallel.forEach(IntStream.range(0, this.services), (n) -> configure(server, service(n)));
+		Parallel.forEach(IntStream.range(0, this.tasks), (n) -> reportRuns(server, n));
 		write(server, "application", List.of(0), 0);
 		await().atMost(Duration.ofMinutes(5))
 			.untilAsserted(() -> assertThat(Http.get(server.uri("/api/v1/services"))
@@ -102,6 +113,17 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		URI lease = server.uri("/api/v1/locks/lock" + holder % this.locks + "/leases/" + UUID.randomUUID());
 		String body = "{\"owner\":\"holder" + holder + "\",\"mode\":\"SHARED\",\"ttl\":\"2h\",\"wait\":\"30s\"}";
 		repeatAfter503(() -> Http.put(lease, body));
+	}
+
+	private void reportRuns(RunningApplication server, int task) {
+		String run = """
+				{"task":"job%1$d","name":"Jobs.job%1$d","application":"%2$s","owner":"%2$s@host:1",\
+				"id":"%3$s","result":"SUCCEEDED","start":"%4$s","durationMs":5}""";
+		Instant now = Instant.now();
+		String body = IntStream.rangeClosed(1, RUNS_OF_A_TASK)
+			.mapToObj((age) -> run.formatted(task, service(task), UUID.randomUUID(), now.minus(Duration.ofHours(age))))
+			.collect(Collectors.joining(",", "{\"runs\":[", "]}"));
+		repeatAfter503(() -> Http.post(server.uri("/api/v1/task-runs"), body));
 	}
 
 	private void configure(RunningApplication server, String application) {
@@ -156,7 +178,7 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 	}
 
 	static void check(Http.Answer answer) {
-		assertThat(answer.status()).as(answer.body()).isBetween(200, 201);
+		assertThat(answer.status()).as(answer.body()).isBetween(200, 204);
 	}
 
 }

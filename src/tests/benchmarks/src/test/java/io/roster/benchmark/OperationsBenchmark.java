@@ -80,7 +80,7 @@ final class OperationsBenchmark {
 		try (RunningApplication server = RunningApplication.launchWithHeap("src/server", heap, folder,
 				"roster.embedded.client-port=" + port, "roster.embedded.data-dir=" + folder.resolve("data"),
 				"roster.zookeeper.username=roster", "roster.zookeeper.password=" + password,
-				"spring.cloud.zookeeper.session-timeout=40s")) {
+				"spring.cloud.zookeeper.session-timeout=40s", "roster.locks.max-tasks=4000")) {
 			server.awaitReady();
 			try (Coordination own = Coordination.connect("127.0.0.1:" + port, Duration.ofSeconds(40))) {
 				assertThat(own.awaitConnected(Duration.ofMinutes(1))).isTrue();
