@@ -1,12 +1,14 @@
 package io.roster.command;
 
 import java.io.PrintWriter;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
-import java.util.function.Supplier;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 import io.roster.command.api.ServerOptions;
@@ -60,31 +62,31 @@ import picocli.CommandLine.UnmatchedArgumentException;
 public final class Roster implements RootCommand {
 
 	/**
-	 * The subcommand factories by name, in the order in which the help lists them.
+	 * The subcommands by name, in the order in which the help lists them.
 	 */
-	private static final Map<String, Supplier<Subcommand>> COMMANDS = new LinkedHashMap<>();
+	private static final Map<String, Class<? extends Subcommand>> COMMANDS = new LinkedHashMap<>();
 
 	static {
-		COMMANDS.put("status", StatusCommand::new);
-		COMMANDS.put("events", EventsCommand::new);
-		COMMANDS.put("services", ServicesCommand::new);
-		COMMANDS.put("hosts", HostsCommand::new);
-		COMMANDS.put("drain", DrainCommand::new);
-		COMMANDS.put("undrain", UndrainCommand::new);
-		COMMANDS.put("lanes", LanesCommand::new);
-		COMMANDS.put("lock", LockCommand::new);
-		COMMANDS.put("locks", LocksCommand::new);
-		COMMANDS.put("revoke", RevokeCommand::new);
-		COMMANDS.put("tasks", TasksCommand::new);
-		COMMANDS.put("config", ConfigCommand::new);
-		COMMANDS.put("backup", BackupCommand::new);
-		COMMANDS.put("restore", RestoreCommand::new);
-		COMMANDS.put("inspect", InspectCommand::new);
-		COMMANDS.put("raise-tokens", RaiseTokensCommand::new);
-		COMMANDS.put("teams", TeamsCommand::new);
-		COMMANDS.put("doctor", DoctorCommand::new);
-		COMMANDS.put("completion", CompletionCommand::new);
-		COMMANDS.put("manual", ManualCommand::new);
+		COMMANDS.put("status", StatusCommand.class);
+		COMMANDS.put("events", EventsCommand.class);
+		COMMANDS.put("services", ServicesCommand.class);
+		COMMANDS.put("hosts", HostsCommand.class);
+		COMMANDS.put("drain", DrainCommand.class);
+		COMMANDS.put("undrain", UndrainCommand.class);
+		COMMANDS.put("lanes", LanesCommand.class);
+		COMMANDS.put("lock", LockCommand.class);
+		COMMANDS.put("locks", LocksCommand.class);
+		COMMANDS.put("revoke", RevokeCommand.class);
+		COMMANDS.put("tasks", TasksCommand.class);
+		COMMANDS.put("config", ConfigCommand.class);
+		COMMANDS.put("backup", BackupCommand.class);
+		COMMANDS.put("restore", RestoreCommand.class);
+		COMMANDS.put("inspect", InspectCommand.class);
+		COMMANDS.put("raise-tokens", RaiseTokensCommand.class);
+		COMMANDS.put("teams", TeamsCommand.class);
+		COMMANDS.put("doctor", DoctorCommand.class);
+		COMMANDS.put("completion", CompletionCommand.class);
+		COMMANDS.put("manual", ManualCommand.class);
 	}
 
 	@Mixin
@@ -135,29 +137,27 @@ public final class Roster implements RootCommand {
 
 	/**
 	 * Runs a command with the given terminal, or prints the help if there are no
-	 * arguments. Sets a system property that disables unused picocli converters.
+	 * arguments. Sets system properties that disable unused picocli features.
 	 * @return the command's exit code, 0 for the help, 64 if an argument is not valid
 	 * UTF-8, or 1 if the command succeeded but its output could not be written
 	 */
 	static int run(Terminal terminal, String... args) {
 		// No option needs these converters, and picocli would load all of them.
 		System.setProperty("picocli.converters.excludes", "java\\.(sql|time)\\..*");
-		Roster roster = new Roster(terminal);
-		// Load only the requested subcommand. The others are needed only for the help and
-		// for suggestions.
-		CommandLine line = roster.commandLineFor(args);
+		System.setProperty("picocli.disable.closures", "true");
+		CommandLine line = commandLineFor(terminal, args);
 		if (args.length == 0) {
-			line.usage(roster.terminal.out);
+			line.usage(terminal.out);
 			return 0;
 		}
 		if (Stream.of(args).anyMatch((arg) -> arg.indexOf('\ufffd') >= 0)) {
-			roster.terminal.err
+			terminal.err
 				.println("roster: " + describeUnreadableArgument(System.getProperty("sun.jnu.encoding", "UTF-8")));
 			return Failure.USAGE;
 		}
 		int code = line.execute(args);
 		// The output may have been lost to a full disk or a closed pipe.
-		if (code == 0 && roster.terminal.out.checkError()) {
+		if (code == 0 && terminal.out.checkError()) {
 			return Failure.REFUSED;
 		}
 		return code;
@@ -175,13 +175,25 @@ public final class Roster implements RootCommand {
 				+ ". Set LC_ALL=C.UTF-8, or another UTF-8 locale that 'locale -a' lists";
 	}
 
-	private CommandLine commandLineFor(String[] args) {
-		for (String arg : args) {
-			if (isCommand(arg)) {
-				return commandLine(Set.of(arg));
-			}
+	/**
+	 * Building a subcommand's model takes longer than most calls, so this leaves out the
+	 * subcommands that no argument names. Only the help and usage errors need them.
+	 */
+	static CommandLine commandLineFor(Terminal terminal, String... args) {
+		CommandLine named = new Roster(terminal).commandLine(List.of(args)::contains);
+		return runsSubcommand(named, args) ? named : new Roster(terminal).commandLine();
+	}
+
+	private static boolean runsSubcommand(CommandLine line, String[] args) {
+		try {
+			List<CommandLine> path = line.parseArgs(args).asCommandLineList();
+			Object last = path.getLast().getCommand();
+			boolean isExecutable = last instanceof Runnable || last instanceof Callable || last instanceof Method;
+			return isExecutable && path.stream().noneMatch(CommandLine::isUsageHelpRequested);
 		}
-		return commandLine();
+		catch (ParameterException _) {
+			return false;
+		}
 	}
 
 	@Override
@@ -196,16 +208,12 @@ public final class Roster implements RootCommand {
 
 	@Override
 	public CommandLine commandLine() {
-		return commandLine(COMMANDS.keySet());
+		return commandLine((_) -> true);
 	}
 
-	private CommandLine commandLine(Set<String> commands) {
+	private CommandLine commandLine(Predicate<String> isNeeded) {
 		CommandLine line = new CommandLine(this);
-		COMMANDS.forEach((name, command) -> {
-			if (commands.contains(name)) {
-				line.addSubcommand(name, command.get());
-			}
-		});
+		addSubcommands(line, COMMANDS, isNeeded);
 		line.setOut(new PrintWriter(this.terminal.out, true, StandardCharsets.UTF_8));
 		line.setErr(new PrintWriter(this.terminal.err, true, StandardCharsets.UTF_8));
 		// Keep arguments that begin with '@', such as those for curl, as they are.
@@ -213,6 +221,23 @@ public final class Roster implements RootCommand {
 		line.setParameterExceptionHandler((ex, _) -> handleUsageError(ex));
 		line.setExecutionExceptionHandler((ex, _, _) -> handleFailure(ex));
 		return line;
+	}
+
+	private static void addSubcommands(CommandLine parent, Map<String, Class<? extends Subcommand>> types,
+			Predicate<String> isNeeded) {
+		types.forEach((name, type) -> {
+			if (isNeeded.test(name)) {
+				CommandLine child = new CommandLine(type);
+				Subcommand command = child.getCommand();
+				addSubcommands(child, command.subcommands(), isNeeded);
+				for (Method method : CommandLine.getCommandMethods(type, null)) {
+					if (isNeeded.test(method.getName())) {
+						child.addSubcommand(method.getName(), method);
+					}
+				}
+				parent.addSubcommand(name, child);
+			}
+		});
 	}
 
 	private int handleUsageError(ParameterException ex) {

@@ -31,6 +31,7 @@ final class TrainingRun {
 			{"quorum":true,"findings":[],"missed":{},"refused":{},
 			"members":[{"address":"127.0.0.1:2181","role":"leader","voter":true,"answers":true,"state":"serving"}],
 			"services":[{"name":"training","instances":1,"up":1}],"events":[],"deadlocks":[],
+			"properties":{"training":{"value":"1","version":"1"}},
 			"locks":[{"name":"training","holders":1,"waiters":0}],"summary":{"Locks":"1 held"},
 			"state":"HELD","fencingToken":"1","expiresInMs":30000}""";
 
@@ -43,8 +44,8 @@ final class TrainingRun {
 
 	/**
 	 * Starts the stub server on a loopback port, and runs {@code status},
-	 * {@code services}, {@code locks} and {@code lock} against it. Then exits the JVM,
-	 * with 0 only if all of them have succeeded.
+	 * {@code services}, {@code config get}, {@code locks} and {@code lock} against it.
+	 * Then exits the JVM, with 0 only if all of them have succeeded.
 	 * @param args ignored
 	 * @throws IOException if no port is free
 	 * @throws URISyntaxException if the loopback address does not fit into a URL
@@ -61,6 +62,7 @@ final class TrainingRun {
 			.toString();
 		int exitCode = Roster.run("status", "--url", url);
 		exitCode |= Roster.run("services", "--url", url, "--json");
+		exitCode |= Roster.run("config", "get", "training", "training", "--url", url);
 		exitCode |= Roster.run("locks", "--url", url);
 		exitCode |= Roster.run("lock", "training", "--lock-service", url, "--wait", "0s", "--", "true");
 		// Loads the classes that read the files of --key-file and --cacert.

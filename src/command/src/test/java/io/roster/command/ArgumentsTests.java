@@ -9,6 +9,7 @@ import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import picocli.CommandLine;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -34,7 +35,32 @@ class ArgumentsTests {
 
 	@ParameterizedTest
 	@CsvSource(delimiter = '|', textBlock = """
+			--help status      | undrain
+			config --help      | rollback
+			config --help get  | history
+			--help config get  | undrain
+			tasks --help       | resume
+			lanes --help       | share
+			teams --help add   | passwords
+			""")
+	void theHelpListsSubcommandsThatNoArgumentNames(String line, String subcommand) {
+		assertThat(this.server.run(line.split(" ")).lines())
+			.anyMatch((each) -> each.startsWith("  " + subcommand + " "));
+	}
+
+	@Test
+	void aRunBuildsOnlyTheSubcommandsThatItNames() {
+		CommandLine line = Roster.commandLineFor(new Terminal(), "--json", "config", "get", "shop");
+		assertThat(line.getSubcommands()).containsOnlyKeys("config");
+		assertThat(line.getSubcommands().values()).flatMap((config) -> config.getSubcommands().keySet())
+			.containsExactly("get");
+	}
+
+	@ParameterizedTest
+	@CsvSource(delimiter = '|', textBlock = """
 			servces                              | roster services
+			servces status                       | roster services
+			config histori get                   | config history
 			services --colour                    | --colour
 			services one two                     | two
 			drain bikesvc                        | INSTANCE

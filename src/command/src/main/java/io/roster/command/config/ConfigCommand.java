@@ -2,6 +2,7 @@ package io.roster.command.config;
 
 import java.net.HttpURLConnection;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -21,9 +22,7 @@ import picocli.CommandLine.Parameters;
  * The {@code roster config} command, which reads and changes the configuration of
  * applications.
  */
-@Command(name = "config", synopsisSubcommandLabel = "COMMAND",
-		subcommands = { ConfigImportCommand.class, ConfigApplyCommand.class, ConfigExportCommand.class,
-				ConfigRollbackCommand.class, ConfigUndoCommand.class },
+@Command(name = "config", synopsisSubcommandLabel = "COMMAND", addMethodSubcommands = false,
 		description = "Show and change the configuration of applications. 'application' stands for all of them.")
 public final class ConfigCommand extends Subcommand {
 
@@ -37,6 +36,17 @@ public final class ConfigCommand extends Subcommand {
 	 */
 	private static final Pattern FILE_REFERENCE = Pattern
 		.compile("-|@(?!(?:yearly|annually|monthly|weekly|daily|midnight|hourly)$).+");
+
+	@Override
+	public Map<String, Class<? extends Subcommand>> subcommands() {
+		Map<String, Class<? extends Subcommand>> types = new LinkedHashMap<>();
+		types.put("import", ConfigImportCommand.class);
+		types.put("apply", ConfigApplyCommand.class);
+		types.put("export", ConfigExportCommand.class);
+		types.put("rollback", ConfigRollbackCommand.class);
+		types.put("undo", ConfigUndoCommand.class);
+		return types;
+	}
 
 	/**
 	 * Prints all applications, the properties of the given application, or a single

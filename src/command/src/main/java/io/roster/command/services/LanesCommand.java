@@ -25,7 +25,7 @@ import picocli.CommandLine.Parameters;
  * requests. A lane is a named group of instances, such as a canary, that receives only
  * the requests assigned to it.
  */
-@Command(name = "lanes", synopsisSubcommandLabel = "[COMMAND]",
+@Command(name = "lanes", synopsisSubcommandLabel = "[COMMAND]", addMethodSubcommands = false,
 		description = "Show the lanes, with their instances. Send a share of the requests into a lane.")
 public final class LanesCommand extends Subcommand implements Callable<Integer> {
 

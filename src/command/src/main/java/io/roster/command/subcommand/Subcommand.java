@@ -1,5 +1,7 @@
 package io.roster.command.subcommand;
 
+import java.util.Map;
+
 import com.grack.nanojson.JsonObject;
 import io.roster.command.api.Api;
 import io.roster.command.api.ServerOptions;
@@ -12,12 +14,23 @@ import picocli.CommandLine.Spec;
 /**
  * Base class for the subcommands of {@code roster}, providing access to the server and
  * the terminal.
+ * <p>
+ * A subcommand can have its own subcommands: its {@code @Command} methods, and the
+ * classes in {@link #subcommands()}. They are added only when a run needs them, so a
+ * class with such methods must set {@code addMethodSubcommands = false}.
  */
 public abstract class Subcommand {
 
 	@Spec
 	@SuppressWarnings("NullAway.Init")
 	private CommandSpec spec;
+
+	/**
+	 * Returns the classes of the nested subcommands by name, in the order of the help.
+	 */
+	public Map<String, Class<? extends Subcommand>> subcommands() {
+		return Map.of();
+	}
 
 	/**
 	 * Returns the top-level command, which holds the global options.

@@ -23,7 +23,7 @@ import picocli.CommandLine.ScopeType;
  * The {@code roster tasks} command, which lists the scheduled tasks or the runs of one
  * task, and runs, pauses, resumes, stops or forgets a task.
  */
-@Command(name = "tasks", synopsisSubcommandLabel = "[COMMAND]",
+@Command(name = "tasks", synopsisSubcommandLabel = "[COMMAND]", addMethodSubcommands = false,
 		description = "List the scheduled tasks with their last result, or the last runs of one task.",
 		footer = { "", "A failed task does not change the exit code. For monitoring, use roster status.",
 				"To list the runs of a task that has the name of a command, put -- before the name: roster tasks -- run" })

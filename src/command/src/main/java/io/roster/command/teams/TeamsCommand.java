@@ -23,7 +23,7 @@ import picocli.CommandLine.Parameters;
  * The {@code roster teams} command, which lists, adds and removes the teams that share an
  * ensemble, and replaces their passwords.
  */
-@Command(name = "teams", synopsisSubcommandLabel = "[COMMAND]",
+@Command(name = "teams", synopsisSubcommandLabel = "[COMMAND]", addMethodSubcommands = false,
 		description = "Show the teams that share the ensemble, with their use and quota. Add and remove teams.")
 public final class TeamsCommand extends Subcommand implements Runnable {
 
