@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -429,6 +430,34 @@ class OutdatedWritesTests {
 			this.store.inTransaction(() -> this.store.entities.merge(payment));
 		});
 		assertThat(this.store.number("select purchase_id from payment")).isEqualTo(2);
+	}
+
+	@Test
+	void theCheckOfMergesNeedsNoStatement() {
+		LongStream.rangeClosed(2, 5).forEach(this.store::save);
+		assertThat(statementsOfMerges(this.store.methods::locked))
+			.isEqualTo(statementsOfMerges((_, work) -> this.store.inTransaction(work)));
+		assertThat(total()).isEqualTo(10);
+	}
+
+	private long statementsOfMerges(BiConsumer<Object, Runnable> call) {
+		List<Purchase> purchases = this.store.purchases.findAll();
+		long before = this.store.statements();
+		call.accept(purchases, () -> {
+			purchases.forEach((purchase) -> purchase.total++);
+			this.store.purchases.saveAll(purchases);
+		});
+		return this.store.statements() - before;
+	}
+
+	@Test
+	void ownSqlBetweenTwoMergesFailsTheSecond() {
+		Purchase purchase = detached(Cell.COLUMN);
+		assertRejected(() -> this.store.methods.locked(purchase, () -> {
+			this.store.purchases.save(purchase);
+			this.store.jdbc.update("update purchase set total = 1");
+			changeAndSave(purchase, Cell.COLUMN, 4);
+		}));
 	}
 
 	private Purchase detached(Cell cell) {

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An entity that a locked method has received from outside its own sessions, with the
- * values that it had when the method began.
+ * values that it had when the method began. Also holds the values with which a merge has
+ * loaded an entity.
  */
 final class DetachedEntity {
 
@@ -67,6 +68,18 @@ final class DetachedEntity {
 		ManagedEntity merged = ManagedEntity.of(session, session.getPersistenceContextInternal().getEntity(key));
 		return merged != null && merged.instance().getClass() == this.instance.getClass() && merged.awaitsFlush()
 				&& findDifference(merged) == null;
+	}
+
+	/** Returns whether the other entity began with exactly the received column values. */
+	boolean beganEqualTo(@Nullable DetachedEntity other) {
+		if (other == null || !other.type.equals(this.type)) {
+			return false;
+		}
+		return this.received.keySet()
+			.stream()
+			.filter((mapping) -> !mapping.isPluralAttributeMapping())
+			.allMatch((mapping) -> other.received.containsKey(mapping)
+					&& ValueComparison.EXACT.isSame(mapping, this.received.get(mapping), other.received.get(mapping)));
 	}
 
 	/** Fails if the row of the merged entity differs from the received values. */

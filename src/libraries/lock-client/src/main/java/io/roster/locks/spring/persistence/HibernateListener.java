@@ -80,6 +80,7 @@ final class HibernateListener implements LoadEventListener, PostLoadEventListene
 	@Override
 	public void onPostLoad(PostLoadEvent event) {
 		FlushCheck.ifActive(() -> event.getSession(), (check) -> check.current().add(event.getEntity()));
+		LoadedEntities.ifInCall((call) -> call.recordLoad(event.getSession(), event.getPersister(), event.getEntity()));
 	}
 
 	@Override
@@ -91,12 +92,17 @@ final class HibernateListener implements LoadEventListener, PostLoadEventListene
 
 	@Override
 	public void onMerge(MergeEvent event) {
-		LoadedEntities.ifInCall((call) -> call.checkMerge(event.getSession(), event.getOriginal(), event.getResult()));
+		checkMerge(event);
+		LoadedEntities.ifInCall(LoadedEntities::endMerge);
 	}
 
 	@Override
 	public void onMerge(MergeEvent event, MergeContext copiedAlready) {
-		onMerge(event);
+		checkMerge(event);
+	}
+
+	private static void checkMerge(MergeEvent event) {
+		LoadedEntities.ifInCall((call) -> call.checkMerge(event.getSession(), event.getOriginal(), event.getResult()));
 	}
 
 	@Override

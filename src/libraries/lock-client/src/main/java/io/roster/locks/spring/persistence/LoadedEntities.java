@@ -14,6 +14,7 @@ import org.hibernate.FlushMode;
 import org.hibernate.Hibernate;
 import org.hibernate.engine.spi.SessionFactoryImplementor;
 import org.hibernate.engine.spi.SessionImplementor;
+import org.hibernate.loader.ast.spi.CascadingFetchProfile;
 import org.hibernate.persister.entity.EntityPersister;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,9 @@ public final class LoadedEntities {
 
 	/** The received entities of no bound session, with null once they need no check. */
 	private final IdentityHashMap<Object, @Nullable DetachedEntity> detached = new IdentityHashMap<>();
+
+	/** The entities that the running merge has read, before it copies values to them. */
+	private final IdentityHashMap<Object, DetachedEntity> readByMerge = new IdentityHashMap<>();
 
 	private final @Nullable LoadedEntities enclosing = CURRENT.get();
 
@@ -137,6 +141,28 @@ public final class LoadedEntities {
 		}
 	}
 
+	/**
+	 * Remembers a row that a merge reads, which saves {@link #checkMerge} a query. The
+	 * second-level cache may not know the previous holder's write.
+	 */
+	void recordLoad(SessionImplementor session, EntityPersister type, Object entity) {
+		if (!hasDetached() || type.isVersioned() || type.canReadFromCache()) {
+			return;
+		}
+		if (session.getLoadQueryInfluencers().getEnabledCascadingFetchProfile() == CascadingFetchProfile.MERGE) {
+			this.readByMerge.put(entity, new DetachedEntity(type, entity));
+		}
+	}
+
+	private boolean hasDetached() {
+		return !this.detached.isEmpty() || (this.enclosing != null && this.enclosing.hasDetached());
+	}
+
+	/** Forgets the rows, because the method's own SQL may change them from now on. */
+	void endMerge() {
+		this.readByMerge.clear();
+	}
+
 	/** Fails if this or an enclosing call has changed an outdated detached entity. */
 	void checkMerge(SessionImplementor session, Object original, @Nullable Object result) {
 		ManagedEntity merged = ManagedEntity.of(session, result);
@@ -150,7 +176,7 @@ public final class LoadedEntities {
 		for (LoadedEntities call = this; call != null; call = call.enclosing) {
 			DetachedEntity received = call.detached.get(instance);
 			if (received != null && received.isChanged()) {
-				if (!merged.isVersioned()) {
+				if (!merged.isVersioned() && !received.beganEqualTo(this.readByMerge.get(merged.instance()))) {
 					received.checkMerge(session, merged, call.method);
 				}
 				forgetReceived(instance);
