@@ -25,6 +25,9 @@ class RegistryAccessRules {
 
 	private static final List<String> EUREKA_APP_PATHS = List.of("/eureka/apps/{app}", "/eureka/v2/apps/{app}");
 
+	private static final List<String> EUREKA_BATCH_PATHS = List.of("/eureka/peerreplication/batch",
+			"/eureka/peerreplication/batch/", "/eureka/v2/peerreplication/batch", "/eureka/v2/peerreplication/batch/");
+
 	private static final List<String> CONSUL_REGISTRATION_PATHS = List.of("/service/register",
 			"/service/deregister/{*id}", "/service/maintenance/{*id}", "/check/register", "/check/deregister/{*check}");
 
@@ -52,8 +55,7 @@ class RegistryAccessRules {
 	 * files of the console, the Swagger UI, signing in and out, and two Consul endpoints
 	 * need no credentials.
 	 * <p>
-	 * Also marks heartbeats and session renewals as renewals, and allows a large body for
-	 * a restore.
+	 * Also marks heartbeats as routine, and allows a large body for a restore.
 	 */
 	@Bean
 	AccessRules accessRules() {
@@ -85,12 +87,11 @@ class RegistryAccessRules {
 			.largeBody(HttpMethod.POST, "/api/v1/ensemble/restore")
 			// A simulation does not change anything.
 			.require(Role.VIEWER, HttpMethod.POST, "/api/v1/ensemble/elections/simulate")
-			.renewal(HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
+			.routine(HttpMethod.PUT, INSTANCES + "/{id}/heartbeat")
 			.permitAll("/", "/index.html", "/favicon.ico", "/assets/**", "/webjars/**", "/swagger-ui.html",
 					"/swagger-ui/**", "/v3/api-docs/**", "/v3/api-docs.yaml/**", "/api/v1/sign-in")
 			.permitAll(HttpMethod.POST, "/api/v1/sign-in")
 			.permitAll(HttpMethod.POST, "/api/v1/sign-in/renew")
-			.renewal(HttpMethod.POST, "/api/v1/sign-in/renew")
 			.permitAll(HttpMethod.POST, "/api/v1/sign-out");
 		for (String app : EUREKA_APP_PATHS) {
 			String instance = app + "/{id}";
@@ -100,14 +101,14 @@ class RegistryAccessRules {
 				.require(Role.CLIENT, HttpMethod.PUT, instance + "/status")
 				.require(Role.CLIENT, HttpMethod.DELETE, instance + "/status")
 				.require(Role.CLIENT, HttpMethod.PUT, instance + "/metadata")
-				.renewal(HttpMethod.PUT, instance);
+				.routine(HttpMethod.PUT, instance);
 		}
 		for (String call : CONSUL_REGISTRATION_PATHS) {
 			rules = rules.require(Role.CLIENT, HttpMethod.PUT, "/v1/agent" + call);
 		}
 		for (String call : CONSUL_HEARTBEATS) {
 			rules = rules.require(Role.CLIENT, HttpMethod.PUT, "/v1/agent" + call)
-				.renewal(HttpMethod.PUT, "/v1/agent" + call);
+				.routine(HttpMethod.PUT, "/v1/agent" + call);
 		}
 		for (String path : UNSUPPORTED_CONSUL_PATHS) {
 			for (HttpMethod method : List.of(HttpMethod.PUT, HttpMethod.POST, HttpMethod.DELETE)) {
@@ -117,7 +118,10 @@ class RegistryAccessRules {
 		// Without credentials, these endpoints reveal nothing about services.
 		rules = rules.permitAll("/v1/status/leader", "/v1/catalog/services");
 		// Nearly everything that a Eureka server replicates to its peers is a heartbeat.
-		return rules.renewal(HttpMethod.POST, "/eureka/peerreplication/batch/");
+		for (String path : EUREKA_BATCH_PATHS) {
+			rules = rules.routine(HttpMethod.POST, path);
+		}
+		return rules;
 	}
 
 }

@@ -3,10 +3,12 @@ package io.roster.registry.compat.consul;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 import io.roster.discovery.InstanceStatus;
+import io.roster.http.access.AuditLog;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.registry.compat.consul.ConsulRegistration.Field;
 import io.roster.registry.instances.model.HealthCheck;
@@ -225,12 +227,15 @@ class AgentController extends ConsulErrors {
 			throw new InvalidRequestException("Status",
 					"Status must be passing, warning or critical, but is '" + status + "'.");
 		}
+		AtomicBoolean changed = AuditLog.changeFlag(request);
 		return updateCheck(check, (found) -> {
 			if (found.ttlMs() == 0) {
 				throw new InvalidRequestException("CheckID",
 						"Check '" + found.id() + "' has no TTL: Roster runs this check itself.");
 			}
-			return found.withResult(state, output);
+			HealthCheck reported = found.withResult(state, output);
+			changed.set(reported.state() != found.state() || !reported.output().equals(found.output()));
+			return reported;
 		}, request);
 	}
 

@@ -3,9 +3,11 @@ package io.roster.registry.compat.eureka;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 import io.roster.discovery.InstanceStatus;
 import io.roster.discovery.InstanceTooLargeException;
+import io.roster.http.access.AuditLog;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.problem.ProblemException;
 import io.roster.registry.instances.model.RegistrationKey;
@@ -13,6 +15,7 @@ import io.roster.registry.instances.registration.RegistrationOwner;
 import io.roster.registry.instances.registration.RegistrationProperties;
 import io.roster.registry.instances.registration.Registrations;
 import io.swagger.v3.oas.annotations.Hidden;
+import jakarta.servlet.http.HttpServletRequest;
 import lombok.RequiredArgsConstructor;
 import lombok.extern.slf4j.Slf4j;
 import org.apache.zookeeper.KeeperException.QuotaExceededException;
@@ -38,22 +41,30 @@ import org.springframework.web.bind.annotation.RestController;
 @RequiredArgsConstructor
 class EurekaPeerController {
 
+	private static final String HEARTBEAT = "Heartbeat";
+
 	private final Registrations registrations;
 
 	private final RegistrationProperties properties;
 
 	/**
 	 * Applies a batch of changes, and responds with a status code for each change.
-	 * Rejects a body without a {@code replicationList} array with 400.
+	 * Rejects a body without a {@code replicationList} array with 400. A batch is routine
+	 * for the audit log if it has only successful heartbeats.
 	 */
 	@PostMapping({ "/batch", "/batch/" })
-	CompletableFuture<ResponseEntity<byte[]>> replicate(@RequestBody byte[] body) {
+	CompletableFuture<ResponseEntity<byte[]>> replicate(@RequestBody byte[] body, HttpServletRequest request) {
 		JsonNode changes = EurekaRegistration.parse(body).path("replicationList");
 		if (!changes.isArray()) {
 			throw new InvalidRequestException("replicationList", "The body has no array 'replicationList'.");
 		}
 		List<CompletableFuture<Integer>> statuses = changes.valueStream().map(this::applyAndGetStatus).toList();
+		boolean onlyHeartbeats = changes.valueStream()
+			.allMatch((each) -> each.path("action").asString("").equals(HEARTBEAT));
+		AtomicBoolean changed = AuditLog.changeFlag(request);
 		return CompletableFuture.allOf(statuses.toArray(CompletableFuture[]::new)).thenApply((_) -> {
+			boolean allSucceeded = statuses.stream().allMatch((each) -> each.join() == HttpStatus.OK.value());
+			changed.set(!onlyHeartbeats || !allSucceeded);
 			List<?> list = statuses.stream().map((each) -> Map.of("statusCode", each.join())).toList();
 			return ResponseEntity.ok()
 				.contentType(MediaType.APPLICATION_JSON)
@@ -88,7 +99,7 @@ class EurekaPeerController {
 				yield this.registrations.registerUnlessOlder(registration.key(), registration.registration(),
 						registration::isOlderThan, RegistrationOwner.SERVER);
 			}
-			case "Heartbeat" -> {
+			case HEARTBEAT -> {
 				long changedAt = EurekaRegistration.changedAt(change);
 				yield this.registrations.heartbeat(key, (fields) -> EurekaRegistration.changedAt(fields) >= changedAt,
 						RegistrationOwner.SERVER);

@@ -28,13 +28,13 @@ public final class AccessRules {
 
 	private final List<Rule> rules;
 
-	private final List<FrequentCall> frequentCalls;
+	private final List<RequestMatcher> routineCalls;
 
 	private final List<RequestMatcher> largeBodies;
 
-	private AccessRules(List<Rule> rules, List<FrequentCall> frequentCalls, List<RequestMatcher> largeBodies) {
+	private AccessRules(List<Rule> rules, List<RequestMatcher> routineCalls, List<RequestMatcher> largeBodies) {
 		this.rules = rules;
-		this.frequentCalls = frequentCalls;
+		this.routineCalls = routineCalls;
 		this.largeBodies = largeBodies;
 	}
 
@@ -47,14 +47,14 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Returns a copy to which the rules, frequent calls and body size exemptions of
+	 * Returns a copy to which the rules, routine calls and body size exemptions of
 	 * another API in the same process are appended.
 	 * @param other the rules for other paths
 	 * @return the combined rules
 	 */
 	public AccessRules and(AccessRules other) {
 		return new AccessRules(Stream.concat(this.rules.stream(), other.rules.stream()).toList(),
-				Stream.concat(this.frequentCalls.stream(), other.frequentCalls.stream()).toList(),
+				Stream.concat(this.routineCalls.stream(), other.routineCalls.stream()).toList(),
 				Stream.concat(this.largeBodies.stream(), other.largeBodies.stream()).toList());
 	}
 
@@ -137,30 +137,15 @@ public final class AccessRules {
 	}
 
 	/**
-	 * Marks an endpoint as a renewal: a frequent call that only keeps an existing
-	 * resource alive. Successful renewals are audited with the logger
-	 * {@code io.roster.audit.renewals}, so they can be silenced separately.
-	 * @param method the HTTP method
-	 * @param path the Spring MVC path pattern
-	 * @return a copy with the endpoint marked
-	 */
-	public AccessRules renewal(HttpMethod method, String path) {
-		return with(new FrequentCall(createMatcher(method, path), AuditLog.Kind.RENEWAL));
-	}
-
-	/**
 	 * Marks an endpoint as routine. Its successful calls are audited only at DEBUG, with
-	 * the logger {@code io.roster.audit.routine}.
+	 * the logger {@code io.roster.audit.routine}, unless they set the
+	 * {@link AuditLog#changeFlag}.
 	 * @param method the HTTP method
 	 * @param path the Spring MVC path pattern
 	 * @return a copy with the endpoint marked
 	 */
 	public AccessRules routine(HttpMethod method, String path) {
-		return with(new FrequentCall(createMatcher(method, path), AuditLog.Kind.ROUTINE));
-	}
-
-	private AccessRules with(FrequentCall call) {
-		return and(new AccessRules(List.of(), List.of(call), List.of()));
+		return and(new AccessRules(List.of(), List.of(createMatcher(method, path)), List.of()));
 	}
 
 	/**
@@ -239,17 +224,8 @@ public final class AccessRules {
 		return this.largeBodies.stream().anyMatch((call) -> call.matches(request));
 	}
 
-	/** Returns the kind under which the request is audited if it succeeds. */
-	AuditLog.Kind auditKindOf(HttpServletRequest request) {
-		for (FrequentCall call : this.frequentCalls) {
-			if (call.matcher().matches(request)) {
-				return call.kind();
-			}
-		}
-		return AuditLog.Kind.CHANGE;
-	}
-
-	private record FrequentCall(RequestMatcher matcher, AuditLog.Kind kind) {
+	boolean isRoutine(HttpServletRequest request) {
+		return this.routineCalls.stream().anyMatch((call) -> call.matches(request));
 	}
 
 	/**

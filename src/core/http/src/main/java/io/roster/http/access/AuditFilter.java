@@ -41,7 +41,8 @@ final class AuditFilter extends OncePerRequestFilter {
 	protected void doFilterInternal(HttpServletRequest request, HttpServletResponse response, FilterChain chain)
 			throws ServletException, IOException {
 		AuditLog.Call call = new AuditLog.Call(request.getMethod(), request.getRequestURI(), request.getRemoteAddr());
-		AuditLog.Kind kindOfSuccess = this.rules.auditKindOf(request);
+		boolean isRoutineEndpoint = this.rules.isRoutine(request);
+		AtomicBoolean changed = AuditLog.changeFlag(request);
 		try {
 			chain.doFilter(request, response);
 		}
@@ -55,7 +56,8 @@ final class AuditFilter extends OncePerRequestFilter {
 		Runnable write = () -> {
 			int status = response.getStatus();
 			boolean succeeded = status < HttpStatus.BAD_REQUEST.value();
-			AuditLog.write(call, succeeded ? kindOfSuccess : AuditLog.Kind.CHANGE, caller, status, isDryRun);
+			boolean isRoutine = isRoutineEndpoint && succeeded && !changed.get();
+			AuditLog.write(call, isRoutine ? AuditLog.Kind.ROUTINE : AuditLog.Kind.CHANGE, caller, status, isDryRun);
 		};
 		if (request.isAsyncStarted()) {
 			request.getAsyncContext().addListener(new AuditOnCompletion(write));

@@ -1,5 +1,8 @@
 package io.roster.http.access;
 
+import java.util.concurrent.atomic.AtomicBoolean;
+
+import jakarta.servlet.http.HttpServletRequest;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -30,13 +33,10 @@ public final class AuditLog {
 	 */
 	public static final String DRY_RUN = AuditLog.class.getName() + ".DRY_RUN";
 
-	private static final Logger log = LoggerFactory.getLogger("io.roster.audit");
+	/** The name of the request attribute that holds the {@link #changeFlag}. */
+	private static final String CHANGED = AuditLog.class.getName() + ".CHANGED";
 
-	/**
-	 * The logger for successful renewals, which are frequent but may report a change,
-	 * such as a failed health check. It can be silenced separately.
-	 */
-	private static final Logger renewals = LoggerFactory.getLogger("io.roster.audit.renewals");
+	private static final Logger log = LoggerFactory.getLogger("io.roster.audit");
 
 	/** The logger for calls that healthy clients repeat all day, which logs at DEBUG. */
 	private static final Logger routine = LoggerFactory.getLogger("io.roster.audit.routine");
@@ -44,6 +44,22 @@ public final class AuditLog {
 	private static final int MAX_PATH_CHARS = 1024;
 
 	private AuditLog() {
+	}
+
+	/**
+	 * Returns the flag that a {@linkplain AccessRules#routine routine} endpoint sets to
+	 * have a call logged as a change. Call this method on the request's thread. Any
+	 * thread may set the flag until the response is complete.
+	 * @param request the current request
+	 * @return the request's flag, initially {@code false}
+	 */
+	public static AtomicBoolean changeFlag(HttpServletRequest request) {
+		if (request.getAttribute(CHANGED) instanceof AtomicBoolean existing) {
+			return existing;
+		}
+		AtomicBoolean flag = new AtomicBoolean();
+		request.setAttribute(CHANGED, flag);
+		return flag;
 	}
 
 	/**
@@ -58,11 +74,13 @@ public final class AuditLog {
 	}
 
 	static void write(Call call, Kind kind, @Nullable Caller caller, int status, boolean isDryRun) {
+		if (kind == Kind.ROUTINE && !routine.isDebugEnabled()) {
+			return;
+		}
 		String outcome = outcome(status);
 		String role = (caller != null && caller.role() != null) ? caller.role().text() : null;
 		var event = switch (kind) {
 			case CHANGE -> log.atInfo();
-			case RENEWAL -> renewals.atInfo();
 			case ROUTINE -> routine.atDebug();
 		};
 		if (caller != null) {
@@ -103,9 +121,6 @@ public final class AuditLog {
 
 		/** A change, or a request that has failed or was refused unexpectedly. */
 		CHANGE,
-
-		/** A successful request that keeps a resource alive, and may report a change. */
-		RENEWAL,
 
 		/** A request of a healthy client that is not logged by default. */
 		ROUTINE

@@ -94,11 +94,12 @@ class AuditLogTests {
 	}
 
 	@Test
-	void renewalsThatAreDoneCanBeSilencedAlone() throws Exception {
+	void aRoutineCallIsLoggedOnlyIfItIsRefusedOrChangesSomething() throws Exception {
 		service.send("PUT", "/renewal", client.value(), BodyPublishers.noBody());
-		assertThat(this.lines.awaitOne().getLoggerName()).isEqualTo("io.roster.audit.renewals");
 		service.send("PUT", "/renewal", viewer.value(), BodyPublishers.noBody());
-		assertThat(this.lines.await(2).getLoggerName()).isEqualTo("io.roster.audit");
+		assertThat(pairs(this.lines.awaitOne())).containsEntry("status", 403);
+		service.send("PUT", "/renewal?change", client.value(), BodyPublishers.noBody());
+		assertThat(pairs(this.lines.await(2))).containsEntry("status", 200);
 	}
 
 	@Test

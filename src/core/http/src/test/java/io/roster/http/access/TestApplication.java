@@ -36,7 +36,7 @@ class TestApplication {
 			.require(Role.CLIENT, HttpMethod.POST, "/body")
 			.require(Role.CLIENT, HttpMethod.PUT, "/renewal")
 			.require(Role.CLIENT, HttpMethod.POST, "/fails")
-			.renewal(HttpMethod.PUT, "/renewal")
+			.routine(HttpMethod.PUT, "/renewal")
 			.permitAll("/page");
 	}
 
@@ -82,7 +82,8 @@ class TestApplication {
 		}
 
 		@PutMapping("/renewal")
-		void renewal() {
+		void renewal(HttpServletRequest request) {
+			AuditLog.changeFlag(request).set(request.getParameter("change") != null);
 		}
 
 		@PostMapping("/fails")
