@@ -31,6 +31,8 @@ spring:
           # The console's files are kept by the browser, and asked for again each time.
           no-cache: true
   mvc:
+    # Nothing listens to this event of each request.
+    publish-request-handled-events: false
     formcontent:
       filter:
         # No call takes a form.

@@ -64,11 +64,6 @@ class EurekaController {
 	private static final Set<HttpStatus> NOT_FOUND_STATUSES = Set.of(HttpStatus.GONE, HttpStatus.CONFLICT);
 
 	/**
-	 * The reserved application name with which clients request the recent changes.
-	 */
-	private static final String DELTA = "delta";
-
-	/**
 	 * The cookie that stores when a client's list was last up to date. Spring Cloud's
 	 * client keeps cookies, so a client that was cut off for several minutes can be made
 	 * to fetch the whole list. The hash code is not sufficient for this, because it stays
@@ -102,20 +97,24 @@ class EurekaController {
 	}
 
 	/**
-	 * Responds with one application, or with 404 if it has no instances. If the name is
-	 * {@code delta}, responds with the recent changes instead, and renews the
-	 * {@link #AS_OF_COOKIE} cookie unless the changes are unknown. Unknown changes yield
-	 * an empty delta without a hash code, which makes the client fetch the whole list.
+	 * Responds with one application, or with 404 if it has no instances.
+	 */
+	@GetMapping("/apps/{app}")
+	void application(@PathVariable String app, HttpServletRequest request, HttpServletResponse response)
+			throws IOException {
+		writeDocument(this.applications.list().application(app), request, response);
+	}
+
+	/**
+	 * Responds with the recent changes, and renews the {@link #AS_OF_COOKIE} cookie
+	 * unless the changes are unknown. Unknown changes yield an empty delta without a hash
+	 * code, which makes the client fetch the whole list.
 	 * @param asOf the time from which a delta is needed, or {@code null} for the last
 	 * three minutes
 	 */
-	@GetMapping("/apps/{app}")
-	void application(@PathVariable String app, @CookieValue(name = AS_OF_COOKIE, required = false) @Nullable Long asOf,
-			HttpServletRequest request, HttpServletResponse response) throws IOException {
-		if (!app.equals(DELTA)) {
-			writeDocument(this.applications.list().application(app), request, response);
-			return;
-		}
+	@GetMapping("/apps/delta")
+	void delta(@CookieValue(name = AS_OF_COOKIE, required = false) @Nullable Long asOf, HttpServletRequest request,
+			HttpServletResponse response) throws IOException {
 		EurekaDocument changes = this.applications.changes(asOf);
 		if (changes != EurekaList.UNKNOWN_CHANGES) {
 			response.addCookie(createAsOfCookie());

@@ -94,11 +94,13 @@ public final class EndpointDeeds {
 			entry("GET /api/v1/znodes/subtree", "znodes: delete"), entry("DELETE /api/v1/znodes", "znodes: delete"));
 
 	/** The same, by the path below {@code /eureka} and {@code /eureka/v2}. */
-	private static final Map<String, String> EUREKA = Map.of("GET /apps", "instances: look", "GET /apps/",
-			"instances: look", "GET /apps/{app}", "instances: look", "GET /apps/{app}/{id}", "instances: look",
-			"GET /instances/{id}", "instances: look", "GET /vips/{address}", "instances: look", "GET /svips/{address}",
-			"instances: look", "POST /apps/{app}", "instances: register", "PUT /apps/{app}/{id}", "instances: keep",
-			"DELETE /apps/{app}/{id}", "instances: end its own");
+	private static final Map<String, String> EUREKA = Map.ofEntries(entry("GET /apps", "instances: look"),
+			entry("GET /apps/", "instances: look"), entry("GET /apps/delta", "instances: look"),
+			entry("GET /apps/{app}", "instances: look"), entry("GET /apps/{app}/{id}", "instances: look"),
+			entry("GET /instances/{id}", "instances: look"), entry("GET /vips/{address}", "instances: look"),
+			entry("GET /svips/{address}", "instances: look"), entry("POST /apps/{app}", "instances: register"),
+			entry("PUT /apps/{app}/{id}", "instances: keep"),
+			entry("DELETE /apps/{app}/{id}", "instances: end its own"));
 
 	private static final List<String> EUREKA_SERVERS = List.of("POST /peerreplication/batch",
 			"POST /peerreplication/batch/");

@@ -25,6 +25,7 @@ final class HiddenCalls {
 	private static final String CALLS = """
 			GET /eureka/apps
 			GET /eureka/v2/apps
+			GET /eureka/apps/delta
 			GET /eureka/apps/{app}
 			GET /eureka/apps/{app}/{id}
 			GET /eureka/instances/{id}
