@@ -18,7 +18,8 @@ final class JavaCommand {
 	 * dependencies, which is acceptable only for a local demo.
 	 */
 	private static final List<String> COMMON_OPTIONS = List.of("-XX:TieredStopAtLevel=1",
-			"-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions", "-XX:-BytecodeVerificationRemote");
+			"-XX:+UseCompactObjectHeaders", "-XX:+IgnoreUnrecognizedVMOptions", "-XX:+UnlockDiagnosticVMOptions",
+			"-XX:-BytecodeVerificationRemote");
 
 	private static final List<String> FAST_START = List.of("-XX:+UseSerialGC", "-XX:+UseTransparentHugePages",
 			"-XX:+ExitOnOutOfMemoryError", "-Djava.net.preferIPv4Stack=true");

@@ -35,6 +35,7 @@ final class StartBenchmark {
 	void run(Report report, int rounds) throws Exception {
 		String jar = install(Repository.jar("src/server"));
 		String script = install(Repository.root().resolve("src/server/src/packages/fast-start"));
+		install(Repository.root().resolve("src/server/src/packages/jvm.flags"));
 		complete(Repository.root().resolve("src/release/class-list").toString(), Java.executable(), jar, "classes.txt");
 		complete(script, "--prepare", Java.executable());
 		List<String> java = List.of(Java.executable(), "-Xmx256m", "-jar", jar);

@@ -50,6 +50,7 @@ class ImagesIT {
 					.contains("org.springframework.boot.SpringApplication source: shared objects file"))
 					.as("Java uses the class archive")
 					.isTrue();
+				assertThat(this.folder.resolve("log")).content().containsPattern("UseCompactObjectHeaders += true");
 			}
 			finally {
 				process.destroyForcibly().waitFor();
@@ -59,7 +60,8 @@ class ImagesIT {
 
 	private Process start(Image image, Map<String, Object> pod, int port, LocalEnsemble ensemble) throws IOException {
 		String jre = Objects.requireNonNull(System.getProperty("images.jre"), "Name the images' JRE: -Dimages.jre=");
-		List<String> command = new ArrayList<>(List.of(jre + "/bin/java", "-Xlog:class+load:file=classes"));
+		List<String> command = new ArrayList<>(
+				List.of(jre + "/bin/java", "-Xlog:class+load:file=classes", "-XX:+PrintFlagsFinal"));
 		command.addAll(containerOptions(pod));
 		command.addAll(image.javaArguments());
 		command.addAll(List.of("--server.address=127.0.0.1", "--server.port=" + port,

@@ -34,14 +34,22 @@ class FastStartIT {
 		Files.copy(Repository.jar("src/server"), this.folder.resolve("roster.jar"));
 		Files.copy(Repository.root().resolve("src/server/src/packages/fast-start"), this.folder.resolve("fast-start"),
 				StandardCopyOption.COPY_ATTRIBUTES);
+		Files.copy(Repository.root().resolve("src/server/src/packages/jvm.flags"), this.folder.resolve("jvm.flags"));
 		Files.writeString(this.folder.resolve("classes.txt"), "io/roster/server/RosterServer\n");
 	}
 
 	@Test
 	void usesOnlyFilesThatAreWholeAndUpToDate() throws Exception {
 		assertThat(run(0, "./fast-start --prepare \"$JAVA\"")).isEmpty();
-		assertThat(run(0, "./fast-start \"$JAVA\" -Xlog:class+load -jar roster.jar completion"))
-			.contains("RosterServer source: shared objects file");
+		String start = "./fast-start \"$JAVA\" -Xlog:class+load -XX:+PrintFlagsFinal -jar roster.jar completion";
+		assertThat(run(0, start)).contains("RosterServer source: shared objects file")
+			.containsPattern("UseCompactObjectHeaders += true");
+		assertThat(run(0, "JAVA_TOOL_OPTIONS=-XX:-UseCompactObjectHeaders " + start))
+			.contains("RosterServer source: file:")
+			.containsPattern("UseCompactObjectHeaders += false");
+		assertThat(run(0, "JAVA_TOOL_OPTIONS=-XX:Flags=own.flags ./fast-start echo -jar roster.jar"))
+			.contains("classes.jsa")
+			.doesNotContain("jvm.flags");
 		assertThat(run(0, "./fast-start echo -XX:AOTCache=own.aot -jar roster.jar"))
 			.isEqualTo("-XX:AOTCache=own.aot -jar roster.jar\n");
 
