@@ -40,7 +40,7 @@ final class MutexBenchmark implements AutoCloseable {
 	private static final Duration ROUND = Duration.ofMillis(SHORT ? 1_500 : 3_000);
 
 	/** For all peers together. Only their clients have code to compile. */
-	private static final Duration LONGEST_PEER_WARM_UP = Duration.ofSeconds(Factor.divide(SHORT ? 150 : 400));
+	private static final Duration LONGEST_PEER_WARM_UP = Duration.ofSeconds(Factor.divide(SHORT ? 180 : 400));
 
 	/** lock-service needs minutes of full load. */
 	private static final Duration SHORTEST_WARM_UP = Duration.ofSeconds(Factor.divide(160));
