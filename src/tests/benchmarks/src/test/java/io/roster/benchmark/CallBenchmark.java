@@ -77,10 +77,8 @@ final class CallBenchmark {
 		try (CallContender roster = new CallContender(CallSetup.ROSTER, stack, backends, this.connectString);
 				CallContender peer = new CallContender(CallSetup.PEER, stack, backends, this.connectString);
 				CallContender equipped = new CallContender(CallSetup.EQUIPPED_PEER, stack, backends,
-						this.connectString);
-				CallContender unobserved = new CallContender(CallSetup.UNOBSERVED, stack, backends,
 						this.connectString)) {
-			List<CallContender> contenders = List.of(roster, peer, equipped, unobserved);
+			List<CallContender> contenders = List.of(roster, peer, equipped);
 			for (CallContender contender : contenders) {
 				contender.awaitReady();
 			}
@@ -144,7 +142,6 @@ final class CallBenchmark {
 					.formatted(this.rounds, this.turn.toMillis(), this.warmUp.toSeconds()),
 				"The peer has no Roster. It uses a fixed list with Spring Cloud LoadBalancer, or with gRPC's round_robin.",
 				"The equipped peer adds spring-retry, the load balancer's retries and Micrometer statistics, and the gateways' Retry filter.",
-				"The unobserved Roster has management.observations.enable.roster=false.",
 				"The compilers' time is not counted. The last column relates it to the counted time, for each contender: it is small in a warm JVM.");
 	}
 

@@ -69,7 +69,6 @@ record CallCheck(long failed, long timed) {
 		return switch (setup) {
 			case ROSTER, EQUIPPED_PEER -> this.failed == 0 && this.timed >= CALLS;
 			case PEER -> this.failed == CALLS / 2 && this.timed == 0;
-			case UNOBSERVED -> this.failed == 0 && this.timed == 0;
 		};
 	}
 

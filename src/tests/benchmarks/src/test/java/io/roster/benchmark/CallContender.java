@@ -49,10 +49,7 @@ final class CallContender implements AutoCloseable {
 
 	private List<String> loadBalancerProperties(String connectString) {
 		List<String> properties = new ArrayList<>();
-		if (this.setup == CallSetup.UNOBSERVED) {
-			properties.add("management.observations.enable.roster=false");
-		}
-		if (this.setup.hasRoster()) {
+		if (this.setup == CallSetup.ROSTER) {
 			properties.add("spring.cloud.zookeeper.connect-string=" + connectString);
 			properties.add("spring.cloud.zookeeper.discovery.instance-host=" + CallBackends.HOST);
 			return properties;
@@ -139,7 +136,7 @@ final class CallContender implements AutoCloseable {
 		if (instances == FIXED) {
 			return "static://" + CallBackends.HOST + ":" + this.backends.grpcPorts(1).get(0);
 		}
-		if (this.setup.hasRoster()) {
+		if (this.setup == CallSetup.ROSTER) {
 			return "discovery:///" + grpcService(instances);
 		}
 		return this.backends.grpcPorts(instances)

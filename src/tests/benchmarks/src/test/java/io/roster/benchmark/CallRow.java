@@ -19,8 +19,7 @@ final class CallRow {
 
 	static final List<String> HEADING = List.of("one healthy call", "instances", "threads", "Roster, microseconds",
 			"peer, microseconds", "equipped peer, microseconds", "Roster / peer", "Roster / equipped peer",
-			"Roster, bytes", "peer, bytes", "equipped peer, bytes", "unobserved, microseconds", "unobserved / peer",
-			"unobserved, bytes", "compilers");
+			"Roster, bytes", "peer, bytes", "equipped peer, bytes", "compilers");
 
 	private final CallClient client;
 
@@ -54,11 +53,8 @@ final class CallRow {
 		String size = (this.instances == CallContender.FIXED) ? "a fixed address" : String.valueOf(this.instances);
 		List<String> cells = new ArrayList<>(List.of(this.client.title, size, String.valueOf(this.threads)));
 		cells.addAll(cells(CallRow::micros, CallSetup.ROSTER, CallSetup.PEER, CallSetup.EQUIPPED_PEER));
-		cells.addAll(cells((peer) -> ratio(CallSetup.ROSTER, peer), CallSetup.PEER, CallSetup.EQUIPPED_PEER));
+		cells.addAll(cells(this::ratio, CallSetup.PEER, CallSetup.EQUIPPED_PEER));
 		cells.addAll(cells(CallRow::bytes, CallSetup.ROSTER, CallSetup.PEER, CallSetup.EQUIPPED_PEER));
-		cells.addAll(cells(CallRow::micros, CallSetup.UNOBSERVED));
-		cells.addAll(cells((peer) -> ratio(CallSetup.UNOBSERVED, peer), CallSetup.PEER));
-		cells.addAll(cells(CallRow::bytes, CallSetup.UNOBSERVED));
 		cells.add(this.costs.values().stream().map(CallRow::compilers).collect(Collectors.joining(", ")));
 		return cells;
 	}
@@ -69,8 +65,8 @@ final class CallRow {
 			.toList();
 	}
 
-	private String ratio(CallSetup setup, List<CallCost> peer) {
-		List<CallCost> roster = Objects.requireNonNull(this.costs.get(setup));
+	private String ratio(List<CallCost> peer) {
+		List<CallCost> roster = Objects.requireNonNull(this.costs.get(CallSetup.ROSTER));
 		List<Double> ratios = IntStream.range(0, this.rounds)
 			.mapToObj((round) -> roster.get(round).micros() / peer.get(round).micros())
 			.toList();

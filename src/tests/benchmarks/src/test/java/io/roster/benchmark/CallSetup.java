@@ -13,10 +13,7 @@ enum CallSetup {
 	PEER("peer"),
 
 	/** Spring Cloud LoadBalancer with retries and its Micrometer statistics. */
-	EQUIPPED_PEER("equipped peer"),
-
-	/** Roster with {@code management.observations.enable.roster=false}. */
-	UNOBSERVED("Roster, unobserved");
+	EQUIPPED_PEER("equipped peer");
 
 	final String title;
 
@@ -27,14 +24,10 @@ enum CallSetup {
 	/** Returns the beginnings of the names of the jars that the application lacks. */
 	List<String> without() {
 		return switch (this) {
-			case ROSTER, UNOBSERVED -> List.of("spring-retry");
+			case ROSTER -> List.of("spring-retry");
 			case PEER -> List.of("spring-retry", ChildProcess.ROSTER, "spring-cloud-zookeeper", "curator", "zookeeper");
 			case EQUIPPED_PEER -> List.of(ChildProcess.ROSTER, "spring-cloud-zookeeper", "curator", "zookeeper");
 		};
-	}
-
-	boolean hasRoster() {
-		return this == ROSTER || this == UNOBSERVED;
 	}
 
 	boolean supports(CallClient client) {
