@@ -22,7 +22,7 @@ import org.springframework.boot.convert.DurationStyle;
  */
 final class CallBenchmark {
 
-	private static final List<Integer> THREADS = List.of(4, CallApplication.MOST_THREADS);
+	private static final int FEW_THREADS = 4;
 
 	private final Duration warmUp = DurationStyle.detectAndParse(System.getProperty("benchmark.call.warm-up", "45s"));
 
@@ -84,7 +84,7 @@ final class CallBenchmark {
 			}
 			check(clients.stream().filter(CallSetup.EQUIPPED_PEER::supports).toList(), contenders);
 			warmUp(clients, contenders);
-			List<CallRow> rows = rows(clients, THREADS);
+			List<CallRow> rows = rows(clients, FEW_THREADS, CallApplication.MOST_THREADS);
 			for (int round = 0; round < this.rounds; round++) {
 				runRound(rows, contenders);
 			}
@@ -109,9 +109,9 @@ final class CallBenchmark {
 	private void warmUp(List<CallClient> clients, List<CallContender> contenders) throws Exception {
 		// Many threads would starve the compilers, so only the first and the last round
 		// have them.
-		List<CallRow> rows = rows(clients, List.of(2));
+		List<CallRow> rows = rows(clients, 2, 2);
 		long end = System.nanoTime() + this.warmUp.multipliedBy((long) contenders.size() * clients.size()).toNanos();
-		List<CallRow> crowded = rows(clients, List.of(CallApplication.MOST_THREADS));
+		List<CallRow> crowded = rows(clients, FEW_THREADS, CallApplication.MOST_THREADS);
 		runRound(crowded, contenders);
 		for (int i = 0; System.nanoTime() - end < 0; i++) {
 			rows.get(i % rows.size()).runRound(contenders, this.turn);
@@ -125,13 +125,12 @@ final class CallBenchmark {
 		}
 	}
 
-	private static List<CallRow> rows(List<CallClient> clients, List<Integer> threadCounts) {
+	private static List<CallRow> rows(List<CallClient> clients, int fewThreads, int manyThreads) {
 		List<CallRow> rows = new ArrayList<>();
 		for (CallClient client : clients) {
-			for (int threads : threadCounts) {
-				rows.add(new CallRow(client, CallContender.FIXED, threads));
-				CallContender.SIZES.forEach((size) -> rows.add(new CallRow(client, size, threads)));
-			}
+			rows.add(new CallRow(client, CallContender.FIXED, fewThreads));
+			rows.add(new CallRow(client, CallContender.SIZES.getFirst(), fewThreads));
+			rows.add(new CallRow(client, CallContender.SIZES.getLast(), manyThreads));
 		}
 		return rows;
 	}
