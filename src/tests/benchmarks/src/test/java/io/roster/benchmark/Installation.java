@@ -91,10 +91,6 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		Parallel.forEach(IntStream.range(0, this.services), (n) -> own.ensurePath("/services/" + service(n)).join());
 		int instances = this.services * this.instancesEach;
 		Parallel.forEach(IntStream.range(0, instances), (n) -> commit(own, instance(n)));
-		Parallel.forEach(IntStream.range(0, this.locks * this.holdersEach), (n) -> acquire(server, n));
-		Parallel.forEach(IntStream.range(0, this.services), (n) -> configure(server, service(n)));
-		Parallel.forEach(IntStream.range(0, this.tasks), (n) -> reportRuns(server, n));
-		write(server, "application", List.of(0), 0);
 		await().atMost(Duration.ofMinutes(5))
 			.untilAsserted(() -> assertThat(Http.get(server.uri("/api/v1/services"))
 				.json()
@@ -102,6 +98,10 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 				.valueStream()
 				.mapToInt((service) -> service.path("instances").asInt())
 				.sum()).isEqualTo(instances));
+		Parallel.forEach(IntStream.range(0, this.locks * this.holdersEach), (n) -> acquire(server, n));
+		Parallel.forEach(IntStream.range(0, this.services), (n) -> configure(server, service(n)));
+		Parallel.forEach(IntStream.range(0, this.tasks), (n) -> reportRuns(server, n));
+		write(server, "application", List.of(0), 0);
 	}
 
 	/** The server would correct any other ACL. */
@@ -168,13 +168,13 @@ record Installation(int services, int instancesEach, int valuesEach, int locks, 
 		}
 	}
 
-	/** On a busy machine, ZooKeeper may answer too late. */
+	/** A server that is behind with ZooKeeper's events refuses writes for a while. */
 	private static void repeatAfter503(Supplier<Http.Answer> call) {
-		Http.Answer answer = call.get();
-		for (int repeated = 0; answer.is(503) && repeated < 5; repeated++) {
-			answer = call.get();
-		}
-		check(answer);
+		check(await().pollInSameThread()
+			.pollDelay(Duration.ZERO)
+			.pollInterval(Duration.ofSeconds(1))
+			.atMost(Duration.ofMinutes(5))
+			.until(call::get, (answer) -> !answer.is(503)));
 	}
 
 	static void check(Http.Answer answer) {
