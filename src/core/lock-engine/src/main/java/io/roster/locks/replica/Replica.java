@@ -116,14 +116,16 @@ final class Replica {
 		this.counters.resetEmptyQueues();
 		this.watches.publishPendingChanges();
 		this.leaseEndNotifier.notifyEndedLeases(queues(), this.executor);
-		if (this.executor.timerCount() > 0 || this.watches.needsTick()) {
+		boolean isTimerNear = this.executor.hasTimerDueBy(now() + TimerThreads.LOOKAHEAD.toNanos());
+		if (isTimerNear || this.watches.needsTick()) {
 			this.tickRequest.run();
 		}
 	}
 
 	/**
-	 * Sets the callback that runs after each task that leaves work for {@link #tick()}.
-	 * The callback runs in the serial executor. Thread-safe.
+	 * Sets the callback that runs after each task that leaves work for {@link #tick()}
+	 * within {@link TimerThreads#LOOKAHEAD}. The callback runs in the serial executor.
+	 * Thread-safe.
 	 */
 	void onTickNeeded(Runnable callback) {
 		this.executor.execute(() -> this.tickRequest = callback);

@@ -23,8 +23,7 @@ import org.slf4j.LoggerFactory;
  * to {@link #afterUnlock(Runnable)}.
  * <p>
  * The executor also manages timers, based on a monotonic clock that its owner reads. The
- * {@link TimerThreads} run the due timers through {@link Replica#tick}, every 20 ms while
- * a timer is set.
+ * {@link TimerThreads} run the due timers through {@link Replica#tick}.
  */
 final class SerialExecutor implements Executor {
 
@@ -120,15 +119,15 @@ final class SerialExecutor implements Executor {
 	 * @param now the current time on the owner's monotonic clock
 	 */
 	void runDueTimers(long now) {
-		while (!this.timers.isEmpty() && this.timers.first().isDueBy(now)) {
+		while (hasTimerDueBy(now)) {
 			Timer due = this.timers.first();
 			this.timers.remove(due);
 			due.action.run();
 		}
 	}
 
-	int timerCount() {
-		return this.timers.size();
+	boolean hasTimerDueBy(long time) {
+		return !this.timers.isEmpty() && this.timers.first().isDueBy(time);
 	}
 
 	/**

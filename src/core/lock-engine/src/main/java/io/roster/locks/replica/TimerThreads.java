@@ -18,8 +18,8 @@ import io.roster.locks.deadlock.DeadlockSearch;
 final class TimerThreads implements AutoCloseable {
 
 	/**
-	 * The interval at which timers are checked while any is set, and thus how late a
-	 * timer may fire.
+	 * The interval at which timers are checked while one is due within
+	 * {@link #LOOKAHEAD}, and thus how late a timer may fire.
 	 */
 	private static final Duration TICK = Duration.ofMillis(20);
 
@@ -27,6 +27,12 @@ final class TimerThreads implements AutoCloseable {
 	 * The interval of the ticks that run even without work, for {@link #isRunning()}.
 	 */
 	private static final Duration IDLE_TICK = Duration.ofSeconds(1);
+
+	/**
+	 * How long before a timer is due the frequent ticks begin. At least one idle tick
+	 * falls into this time, and starts them. Most timers are canceled earlier.
+	 */
+	static final Duration LOOKAHEAD = IDLE_TICK.multipliedBy(2);
 
 	/**
 	 * The time without a tick after which the timers are considered to have stopped.

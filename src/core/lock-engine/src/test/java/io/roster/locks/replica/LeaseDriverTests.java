@@ -91,7 +91,7 @@ class LeaseDriverTests {
 	}
 
 	@Test
-	void ticksAreRequestedOnlyWhileATimerIsSet() {
+	void ticksAreRequestedOnlyWhileATimerIsNear() {
 		AtomicInteger requests = new AtomicInteger();
 		this.time.stop();
 		this.replica.open();
@@ -100,7 +100,10 @@ class LeaseDriverTests {
 		assertThat(requests).hasValue(0);
 		UUID lease = new UUID(0, 2);
 		assertThat(this.replica.driver.submit(lease, acquire("a", lease))).isCompleted();
-		assertThat(requests.getAndSet(0)).isPositive();
+		this.time.advance(Duration.ofSeconds(27));
+		this.replica.tick();
+		assertThat(requests).hasValue(0);
+		this.time.advance(Duration.ofSeconds(2));
 		this.replica.tick();
 		assertThat(requests).hasPositiveValue();
 		this.time.advance(Duration.ofMinutes(1));

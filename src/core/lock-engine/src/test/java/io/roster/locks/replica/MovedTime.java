@@ -13,6 +13,9 @@ final class MovedTime implements LongSupplier {
 
 	private volatile LongSupplier base = System::nanoTime;
 
+	private volatile Runnable afterAdvance = () -> {
+	};
+
 	@Override
 	public long getAsLong() {
 		return this.base.getAsLong() + this.moved.get();
@@ -30,6 +33,11 @@ final class MovedTime implements LongSupplier {
 
 	void advance(Duration by) {
 		this.moved.addAndGet(by.toNanos());
+		this.afterAdvance.run();
+	}
+
+	void afterAdvance(Runnable action) {
+		this.afterAdvance = action;
 	}
 
 }

@@ -174,7 +174,7 @@ class PartsTests {
 		assertThat(this.done).containsExactly("10", "10 too", "planned in the past");
 		executor.runDueTimers(30);
 		assertThat(this.done).endsWith("30");
-		assertThat(executor.timerCount()).isZero();
+		assertThat(executor.hasTimerDueBy(1_000)).isFalse();
 	}
 
 	@Test

@@ -49,6 +49,9 @@ final class TestReplica implements AutoCloseable {
 		this.link = new Link(server);
 		this.coordination = Coordination.connect(this.link.connectString(), session);
 		this.locks = ZooKeeperLocks.create(this.coordination, options, this.time, this.date, highCounter);
+		// Any task makes the replica notice at once that a timer has come near.
+		this.time.afterAdvance(() -> this.locks.replica().executor.execute(() -> {
+		}));
 		this.locks.started().get(30, TimeUnit.SECONDS);
 		// The replica raises the floor, and then deletes its old znodes.
 		awaitReplies();
