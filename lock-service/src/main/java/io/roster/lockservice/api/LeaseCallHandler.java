@@ -7,11 +7,11 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
+import io.roster.coordination.thread.Timeouts;
 import io.roster.http.problem.InvalidRequestException;
 import io.roster.http.stream.GracefulLifecycle;
 import io.roster.locks.AcquireRequest;
@@ -201,12 +201,11 @@ class LeaseCallHandler extends GracefulLifecycle {
 	<T> CompletableFuture<ResponseEntity<Object>> toResponseWithTimeout(CompletableFuture<T> outcome,
 			Function<T, ResponseEntity<Object>> toResponse, Duration extraTime) {
 		if (this.earliestTimeout.isDone()) {
-			this.earliestTimeout = new CompletableFuture<Boolean>().completeOnTimeout(true, 1, TimeUnit.SECONDS);
+			this.earliestTimeout = Timeouts.completeAfter(Duration.ofSeconds(1), new CompletableFuture<>(), true);
 		}
 		Duration timeout = this.properties.answerWithin().plus(extraTime).plus(GRACE);
-		return outcome.thenApply(toResponse)
-			.orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
-			.exceptionally(this.problems::toResponse);
+		// Not orTimeout, whose thread wakes up for each new and each canceled timeout.
+		return Timeouts.failAfter(timeout, outcome.thenApply(toResponse)).exceptionally(this.problems::toResponse);
 	}
 
 	/**
