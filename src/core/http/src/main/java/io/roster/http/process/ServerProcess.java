@@ -1,5 +1,8 @@
 package io.roster.http.process;
 
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 
@@ -48,7 +51,18 @@ public final class ServerProcess {
 		if (System.getProperty("jdk.virtualThreadScheduler.parallelism") == null) {
 			ManagementFactory.getPlatformMXBean(VirtualThreadSchedulerMXBean.class)
 				.setParallelism(Runtime.getRuntime().availableProcessors() + SPARE_CARRIERS);
+			writeOutputWithoutCompensation();
 		}
+	}
+
+	/**
+	 * The JDK's own {@code System.out} wakes another carrier thread whenever a virtual
+	 * thread writes, in case the write blocks, and most requests write an audit line. A
+	 * {@link PrintStream} lets one thread write at a time, so a blocked output occupies
+	 * only one of the spare carriers.
+	 */
+	private static void writeOutputWithoutCompensation() {
+		System.setOut(new PrintStream(new FileOutputStream(FileDescriptor.out), true, System.out.charset()));
 	}
 
 	private static void reportLiveHeap(ConfigurableApplicationContext context) {

@@ -33,6 +33,18 @@ class ServerProcessTests {
 		assertThat(run(BusyThreads.class, "-XX:+UseSerialGC", 0)).contains("renewed");
 	}
 
+	@Test
+	void virtualThreadsRunWhileNobodyReadsTheOutput() throws Exception {
+		Process process = java(BlockedOutput.class, "-XX:+UseSerialGC").start();
+		try {
+			assertThat(process.waitFor(Duration.ofMinutes(2))).isTrue();
+			assertThat(process.exitValue()).isZero();
+		}
+		finally {
+			process.destroyForcibly();
+		}
+	}
+
 	@ParameterizedTest
 	@ValueSource(strings = { "-XX:+UseSerialGC", "-XX:+UseG1GC" })
 	void onlyLiveDataCausesAWarning(String collector) throws Exception {
@@ -48,12 +60,7 @@ class ServerProcessTests {
 
 	private String run(Class<?> program, String collector, int status) throws IOException, InterruptedException {
 		Path output = this.folder.resolve("output");
-		Process process = new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-				"-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1", "-Xmx64m", collector, "-cp",
-				System.getProperty("java.class.path"), program.getName())
-			.redirectErrorStream(true)
-			.redirectOutput(output.toFile())
-			.start();
+		Process process = java(program, collector).redirectErrorStream(true).redirectOutput(output.toFile()).start();
 		try {
 			assertThat(process.waitFor(Duration.ofMinutes(2))).as(Files.readString(output)).isTrue();
 			assertThat(process.exitValue()).as(Files.readString(output)).isEqualTo(status);
@@ -62,6 +69,30 @@ class ServerProcessTests {
 		finally {
 			process.destroyForcibly();
 		}
+	}
+
+	private static ProcessBuilder java(Class<?> program, String collector) {
+		return new ProcessBuilder(Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+				"-XX:ActiveProcessorCount=1", "-XX:TieredStopAtLevel=1", "-Xmx64m", collector, "-cp",
+				System.getProperty("java.class.path"), program.getName());
+	}
+
+	static final class BlockedOutput {
+
+		static void main() throws InterruptedException {
+			ServerProcess.addSpareCarriers();
+			String moreThanAPipeHolds = "x".repeat(2_000_000);
+			int writers = 2 * ServerProcess.SPARE_CARRIERS;
+			CountDownLatch running = new CountDownLatch(writers);
+			for (int i = 0; i < writers; i++) {
+				Thread.startVirtualThread(() -> {
+					running.countDown();
+					System.out.println(moreThanAPipeHolds);
+				});
+			}
+			running.await();
+		}
+
 	}
 
 	static final class BusyThreads {
