@@ -228,7 +228,8 @@ class CommandIT {
 		assertThat(run(logging, "lock", "archived", "--", "true").code()).isZero();
 		assertThat(loaded).content()
 			.contains("io.roster.locks.client.HeldLock source: shared objects file",
-					"io.roster.command.job.GuardedProcess source: shared objects file");
+					"io.roster.command.job.GuardedProcess source: shared objects file",
+					"picocli.CommandLine$Model$CommandSpec source: shared objects file");
 	}
 
 	@Test
