@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
@@ -66,20 +67,34 @@ final class PublishedReports {
 	 */
 	void publish(Map<String, List<TaskReport>> received, BiFunction<TaskReport, Schedule, Optional<Task.Missed>> judge,
 			Instant now) {
-		boolean hasWritten = true;
-		// Each task needs two rounds at most. The limit ends a contest between replicas.
-		for (int round = 0; hasWritten && round <= 2 + this.maxTasks * 4 / FULL_TRANSACTION; round++) {
-			hasWritten = this.tree.commit((snapshot, znodes) -> plan(snapshot, znodes, received, judge, now));
+		Stream<String> all = Stream.concat(taskIds().stream(), received.keySet().stream()).distinct();
+		for (List<String> ids : all.gather(Gatherers.windowFixed(FULL_TRANSACTION)).toList()) {
+			boolean hasWritten = true;
+			// A task needs one round for its schedule, and one for this replica's entry.
+			for (int round = 0; hasWritten && round < 2; round++) {
+				hasWritten = this.tree.commit((snapshot, znodes) -> plan(snapshot, znodes, ids, received, judge, now));
+			}
 		}
 	}
 
-	private List<Op> plan(Snapshot snapshot, Znodes znodes, Map<String, List<TaskReport>> received,
+	/** Plans at most one change for each of the given tasks. */
+	private List<Op> plan(Snapshot snapshot, Znodes znodes, List<String> ids, Map<String, List<TaskReport>> received,
 			BiFunction<TaskReport, Schedule, Optional<Task.Missed>> judge, Instant now) {
 		List<Op> changes = new ArrayList<>();
-		for (Node task : snapshot.children(FOLDER)) {
-			List<TaskReport> reports = received.get(task.name());
+		int room = this.maxTasks - snapshot.children(FOLDER).size();
+		for (String id : ids) {
+			List<TaskReport> reports = received.get(id);
 			if (reports == null) {
-				snapshot.node(ownPath(task.name())).map(ZnodeTree::delete).ifPresent(changes::add);
+				snapshot.node(ownPath(id)).map(ZnodeTree::delete).ifPresent(changes::add);
+				continue;
+			}
+			Node task = snapshot.node(path(id)).orElse(null);
+			if (task == null) {
+				if (room > 0) {
+					room--;
+					changes.add(ZnodeTree.create(znodes, path(id), Schedule.of(reports.getLast(), now),
+							CreateMode.PERSISTENT));
+				}
 				continue;
 			}
 			Optional<Schedule> schedule = ZnodeTree.parse(task, Schedule.class)
@@ -92,17 +107,9 @@ final class PublishedReports {
 				.filter((report) -> report.schedule().equals(schedule.get().text()))
 				.findFirst()
 				.flatMap((report) -> judge.apply(report, schedule.get()));
-			planEntry(snapshot, znodes, task.name(), Entry.of(reports, missed.orElse(null))).ifPresent(changes::add);
+			planEntry(snapshot, znodes, id, Entry.of(reports, missed.orElse(null))).ifPresent(changes::add);
 		}
-		received.values()
-			.stream()
-			.map(List::getLast)
-			.filter((report) -> snapshot.node(path(report.task())).isEmpty())
-			.limit(Math.max(0, this.maxTasks - snapshot.children(FOLDER).size()))
-			.map((report) -> ZnodeTree.create(znodes, path(report.task()), Schedule.of(report, now),
-					CreateMode.PERSISTENT))
-			.forEach(changes::add);
-		return changes.stream().limit(FULL_TRANSACTION).toList();
+		return changes;
 	}
 
 	/** During a deployment, the old schedule stays until its last instance has gone. */

@@ -106,6 +106,24 @@ class ScheduledTasksTests {
 	}
 
 	@Test
+	void reportsThatExceedOneTransactionArePublishedAndWithdrawn() {
+		try (ScheduledTasks many = new ScheduledTasks(this.first.coordination, this.first.locks, 250, this.clock)) {
+			await().ignoreExceptions().until(() -> many.list(null).isEmpty());
+			for (int number = 0; number < 260; number++) {
+				TaskPoll.Entry task = new TaskPoll.Entry("job" + number, "job", "hourly", null, null, null,
+						HOUR.toMillis(), null, null);
+				many.poll(new TaskPoll(new UUID(0, 0).toString(), null, "billing", false, List.of(task)));
+			}
+			many.publish();
+			assertThat(many.list(null)).hasSize(250).allMatch(Task::reported);
+
+			this.passed = HOUR;
+			many.publish();
+			assertThat(many.list(null)).isEmpty();
+		}
+	}
+
+	@Test
 	void theStoredFormatIsPlainJson() throws Exception {
 		String stored = """
 				{"name":"Billing.close","result":"SKIPPED","due":"2026-01-31T04:00:00Z",\
