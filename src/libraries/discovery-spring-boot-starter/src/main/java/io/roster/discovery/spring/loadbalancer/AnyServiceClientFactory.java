@@ -12,7 +12,7 @@ import org.springframework.context.support.GenericApplicationContext;
  * Creates the load balancers of an application that was processed ahead of time. Unlike
  * Spring Cloud's factory, it also supports services that were not known at build time.
  */
-final class AnyServiceClientFactory extends CachingClientFactory {
+final class AnyServiceClientFactory extends LoadBalancerClientFactory {
 
 	/**
 	 * The name of a pseudo service, whose generated initializer is used for all services

@@ -24,7 +24,6 @@ import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
 import org.springframework.boot.autoconfigure.ImportAutoConfiguration;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
 import org.springframework.boot.http.client.ClientHttpRequestFactoryBuilder;
 import org.springframework.boot.http.client.JdkClientHttpRequestFactoryBuilder;
 import org.springframework.boot.http.client.autoconfigure.ClientHttpRequestFactoryBuilderCustomizer;
@@ -32,16 +31,12 @@ import org.springframework.boot.test.context.FilteredClassLoader;
 import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.cloud.client.ServiceInstance;
 import org.springframework.cloud.client.loadbalancer.BlockingLoadBalancerInterceptor;
-import org.springframework.cloud.client.loadbalancer.LoadBalancerClientsProperties;
 import org.springframework.cloud.client.loadbalancer.RestTemplateCustomizer;
 import org.springframework.cloud.client.loadbalancer.reactive.LoadBalancedExchangeFilterFunction;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactiveLoadBalancer;
 import org.springframework.cloud.client.loadbalancer.reactive.ReactorLoadBalancerExchangeFilterFunction;
 import org.springframework.cloud.loadbalancer.annotation.LoadBalancerClient;
-import org.springframework.cloud.loadbalancer.blocking.client.BlockingLoadBalancerClient;
 import org.springframework.cloud.loadbalancer.cache.LoadBalancerCacheManager;
-import org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientAutoConfiguration;
-import org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration;
 import org.springframework.cloud.loadbalancer.core.RandomLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ReactorLoadBalancer;
 import org.springframework.cloud.loadbalancer.core.ServiceInstanceListSupplier;
@@ -84,19 +79,6 @@ class RosterLoadBalancerAutoConfigurationTests {
 			assertThat(factory.getInstance("bikes", ServiceInstanceListSupplier.class))
 				.isInstanceOf(DirectoryInstanceListSupplier.class);
 			assertThatOnlyRosterFailsOver(context);
-			assertThat(context.getBean("loadBalancerClientFactory")).isInstanceOf(CachingClientFactory.class);
-			assertThat(context.getBean("blockingLoadBalancerClient")).isInstanceOf(DirectUriClient.class);
-		});
-	}
-
-	/** An application's own beans are registered even earlier than a library's. */
-	@Test
-	void theFactoryAndTheClientOfALibraryAreUsedUnchanged() {
-		this.runner.withUserConfiguration(WithOwnFactoryAndClient.class).run((context) -> {
-			assertThat(context).getBeanNames(LoadBalancerClientFactory.class).containsExactly("ownFactory");
-			assertThat(context).getBeanNames(BlockingLoadBalancerClient.class).containsExactly("ownClient");
-			assertThat(context.getBean("ownFactory")).isExactlyInstanceOf(LoadBalancerClientFactory.class);
-			assertThat(context.getBean("ownClient")).isExactlyInstanceOf(BlockingLoadBalancerClient.class);
 		});
 	}
 
@@ -124,15 +106,11 @@ class RosterLoadBalancerAutoConfigurationTests {
 		}
 	}
 
-	@ParameterizedTest
+	@Test
 	@Tag("variant")
-	@ValueSource(strings = { "spring.cloud.loadbalancer.enabled=false",
-			"spring.autoconfigure.exclude=org.springframework.cloud.loadbalancer.config.LoadBalancerAutoConfiguration,"
-					+ "org.springframework.cloud.loadbalancer.config.BlockingLoadBalancerClientAutoConfiguration" })
-	void disablingSpringCloudsLoadBalancerDisablesBalancingAndFailover(String property) {
-		this.runner.withPropertyValues(property)
+	void disablingSpringCloudsLoadBalancerDisablesBalancingAndFailover() {
+		this.runner.withPropertyValues("spring.cloud.loadbalancer.enabled=false")
 			.run((context) -> assertThat(context).hasNotFailed()
-				.doesNotHaveBean(LoadBalancerClientFactory.class)
 				.hasSingleBean(RosterDiscoveryClient.class)
 				.doesNotHaveBean(ServiceBalancers.class)
 				.doesNotHaveBean(FailoverInterceptor.class)
@@ -312,35 +290,6 @@ class RosterLoadBalancerAutoConfigurationTests {
 				LoadBalancerClientFactory factory) {
 			String name = LoadBalancerClientFactory.getName(environment);
 			return new RandomLoadBalancer(factory.getLazyProvider(name, ServiceInstanceListSupplier.class), name);
-		}
-
-	}
-
-	@Configuration(proxyBeanMethods = false)
-	@ImportAutoConfiguration({ OwnFactory.class, OwnClient.class })
-	static class WithOwnFactoryAndClient {
-
-	}
-
-	@AutoConfiguration(before = LoadBalancerAutoConfiguration.class)
-	static class OwnFactory {
-
-		@Bean
-		@ConditionalOnMissingBean
-		LoadBalancerClientFactory ownFactory(LoadBalancerClientsProperties properties) {
-			return new LoadBalancerClientFactory(properties);
-		}
-
-	}
-
-	@AutoConfiguration(after = LoadBalancerAutoConfiguration.class,
-			before = BlockingLoadBalancerClientAutoConfiguration.class)
-	static class OwnClient {
-
-		@Bean
-		@ConditionalOnMissingBean(org.springframework.cloud.client.loadbalancer.LoadBalancerClient.class)
-		BlockingLoadBalancerClient ownClient(LoadBalancerClientFactory factory) {
-			return new BlockingLoadBalancerClient(factory);
 		}
 
 	}
