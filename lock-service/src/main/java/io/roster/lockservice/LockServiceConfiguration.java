@@ -36,7 +36,9 @@ class LockServiceConfiguration {
 	private static final int WAITING_CALL_BYTES = 64 * 1024;
 
 	/**
-	 * Makes Curator create ZooKeeper clients that use {@link QuickReconnects}.
+	 * Makes Curator create ZooKeeper clients that use {@link QuickReconnects}, and keep
+	 * the configured servers. Curator's ensemble tracking would replace them with the
+	 * addresses in {@code /zookeeper/config}, which may be outdated or unreachable.
 	 */
 	@Bean
 	CuratorFrameworkCustomizer quickReconnects(
@@ -45,7 +47,8 @@ class LockServiceConfiguration {
 			return (builder) -> KnownAddressFactory.applyTo(builder,
 					(hosts) -> new QuickReconnects(hosts, System::nanoTime));
 		}
-		return (builder) -> builder.zookeeperFactory(QuickReconnects.createClientFactory(System::nanoTime));
+		return (builder) -> builder.ensembleTracker(false)
+			.zookeeperFactory(QuickReconnects.createClientFactory(System::nanoTime));
 	}
 
 	/**

@@ -21,9 +21,8 @@ class LockServiceConfigurationTests {
 
 	/** Only Curator's ensemble tracker provides a current configuration. */
 	@Test
-	@Tag("slow")
-	void aReplicaTracksTheEnsembleByDefault(SharedReplicas replicas) {
-		assertThat(replicas.replica().bean(CuratorFramework.class).getCurrentConfig()).isNotNull();
+	void aReplicaKeepsTheServersOfItsConnectString(SharedReplicas replicas) {
+		assertThat(replicas.replica().bean(CuratorFramework.class).getCurrentConfig()).isNull();
 	}
 
 	@Test
