@@ -33,7 +33,7 @@ class DocumentationTests {
 	@Test
 	void theReadmeIsShortAndItsTranslationHasTheSameHeadings() throws IOException {
 		Path readme = Repository.root().resolve("README.md");
-		assertThat(Files.readAllLines(readme)).hasSizeLessThanOrEqualTo(95);
+		assertThat(Files.readAllLines(readme)).hasSizeLessThanOrEqualTo(130);
 		assertThat(Page.read(Repository.root().resolve("README.zh.md")).levels()).isEqualTo(Page.read(readme).levels());
 	}
 

@@ -34,8 +34,8 @@ class JavaApiTests {
 
 	private static final String MANUAL = "README.*\\.md|src/docs/.*\\.md";
 
-	/** These pages explain Roster's own code, or name what a release has removed. */
-	private static final String OTHER_PAGES = "src/docs/.*/(design|measurements|develop|release|upgrade)\\.md";
+	/** These pages name internal classes, or what a release has removed. */
+	private static final String OTHER_PAGES = "src/docs/.*/(measurements|upgrade)\\.md";
 
 	private static final Pattern QUALIFIED_NAME = Pattern.compile("io\\.roster(\\.[a-z]+)+\\.([A-Z]\\w+|\\*)");
 

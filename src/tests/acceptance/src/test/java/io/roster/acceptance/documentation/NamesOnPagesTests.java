@@ -20,7 +20,7 @@ class NamesOnPagesTests {
 
 	private static final String METADATA = "target/classes/META-INF/spring-configuration-metadata.json";
 
-	private static final String PAGES = "((.*/)?README.*|CONTRIBUTING|src/docs/(how-to|tutorials)/.*)\\.md";
+	private static final String PAGES = "((.*/)?README.*|CONTRIBUTING|src/docs/(?!reference/).*|src/maintainers/.*)\\.md";
 
 	/** Not a logger, such as {@code io.roster.audit}. */
 	private static final Pattern PROPERTY = Pattern.compile("(?<![\\w./-])(roster(?:\\.[a-z][a-z-]*){2,})");
@@ -30,7 +30,9 @@ class NamesOnPagesTests {
 	@Test
 	void everyPropertyExists() throws IOException {
 		String metadata = metadata();
+		String meters = Files.readString(Repository.root().resolve("src/docs/reference/metrics.md"));
 		assertThat(names(PROPERTY)).hasSizeGreaterThan(20)
+			.filteredOn((name) -> !meters.contains("| `" + name + "`"))
 			.filteredOn((name) -> !metadata.contains("\"" + name + "\""))
 			.as("properties that no module has")
 			.isEmpty();
@@ -54,7 +56,8 @@ class NamesOnPagesTests {
 	}
 
 	/**
-	 * The names on all pages but those of the reference, which have tests of their own.
+	 * Returns the names on all pages except those of the reference, which have their own
+	 * tests.
 	 */
 	private static Set<String> names(Pattern name) throws IOException {
 		Path root = Repository.root();

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 import io.roster.acceptance.Repository;
@@ -63,7 +62,8 @@ record Page(Path file, String text) {
 			.toList();
 	}
 
-	private Optional<String> problem(String link) {
+	/** Returns why a link on this page would be broken. */
+	Optional<String> problem(String link) {
 		if (EXTERNAL.matcher(link).matches()) {
 			return Optional.empty();
 		}
@@ -91,18 +91,14 @@ record Page(Path file, String text) {
 	/** As git hosts make them, and the site too: see src/docs/.vitepress/config.mjs. */
 	private List<String> anchors() {
 		Map<String, Integer> seen = new HashMap<>();
-		return HEADING.matcher(this.text).results().map(Page::anchor).map((anchor) -> {
+		return HEADING.matcher(this.text).results().map((heading) -> anchor(heading.group(2))).map((anchor) -> {
 			int before = seen.merge(anchor, 1, Integer::sum) - 1;
 			return (before > 0) ? anchor + "-" + before : anchor;
 		}).toList();
 	}
 
-	private static String anchor(MatchResult heading) {
-		return heading.group(2)
-			.strip()
-			.toLowerCase(Locale.ROOT)
-			.replaceAll("[^\\p{L}\\p{M}\\p{N}_\\- ]", "")
-			.replace(' ', '-');
+	static String anchor(String heading) {
+		return heading.strip().toLowerCase(Locale.ROOT).replaceAll("[^\\p{L}\\p{M}\\p{N}_\\- ]", "").replace(' ', '-');
 	}
 
 }
