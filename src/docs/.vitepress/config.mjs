@@ -80,7 +80,7 @@ const imports = {
 
 export default defineConfig({
   title: 'Roster',
-  description: 'Service discovery and distributed locks for Spring Boot teams',
+  description: 'Service discovery, locks, scheduled tasks and configuration for Spring Boot',
   srcDir: '../..',
   srcExclude: ['.*/**', '**/target/**'],
   rewrites: rewrite,
