@@ -608,7 +608,7 @@
       </build>
     </profile>
     <profile>
-      <!-- ./mvnw -Prelease deploy -DaltDeploymentRepository=… builds all release artifacts. See src/docs/how-to/release.md. -->
+      <!-- ./mvnw -Prelease deploy -DaltDeploymentRepository=… builds all release artifacts. See src/maintainers/release.md. -->
       <id>release</id>
       <modules>
         <module>src/release</module>
@@ -772,7 +772,7 @@
       </properties>
     </profile>
     <profile>
-      <!-- ./mvnw -Dsuite=TAG: the tests of src/tests/acceptance with this JUnit tag. src/docs/how-to/develop.md lists the tags. -->
+      <!-- ./mvnw -Dsuite=TAG: the tests of src/tests/acceptance with this JUnit tag. src/maintainers/develop.md lists the tags. -->
       <id>suite</id>
       <activation>
         <property>

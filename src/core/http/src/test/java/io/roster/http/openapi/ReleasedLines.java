@@ -44,7 +44,7 @@ public final class ReleasedLines {
 		List<String> broken = broken(Files.readAllLines(released), present);
 		broken.removeAll(Files.readAllLines(releases.resolve("corrections.txt")));
 		assertThat(broken)
-			.as("what %s promises and this build breaks: see src/docs/how-to/release.md", releases.relativize(released))
+			.as("what %s promises and this build breaks: see src/maintainers/release.md", releases.relativize(released))
 			.isEmpty();
 	}
 

@@ -295,7 +295,7 @@ final class LeaseDriver {
 
 	/**
 	 * Passes a released lock on before the delete has committed, which is safe for the
-	 * reasons in "The hand-over" in {@code src/docs/explanation/design.md}.
+	 * reasons in "The hand-over" in {@code src/maintainers/architecture.md}.
 	 */
 	private void handOverIfReleased(TrackedLease lease, Step.StoreStep step) {
 		if (!(step instanceof Step.Delete delete) || delete.reason() != Step.Reason.RELEASED) {
