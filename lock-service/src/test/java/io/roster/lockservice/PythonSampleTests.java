@@ -59,7 +59,7 @@ class PythonSampleTests {
 
 	@Test
 	void thePagePrintsTheProgram() throws IOException {
-		assertThat(Files.readString(Path.of("../src/docs/how-to/locks-without-java.md")))
+		assertThat(Files.readString(Path.of("../src/docs/how-to/other-languages.md")))
 			.contains("```python\n" + Files.readString(PROGRAM) + "```");
 	}
 

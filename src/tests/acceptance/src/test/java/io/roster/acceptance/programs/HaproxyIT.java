@@ -102,7 +102,7 @@ class HaproxyIT {
 	}
 
 	private Example example() throws IOException {
-		return Example.of("how-to/dns.md", "server-template")
+		return Example.of("how-to/other-languages.md", "server-template")
 			.with(":8653", ":" + this.rosterDns)
 			.with("10.0.0.2:53", "127.0.0.1:" + this.networkDns);
 	}
