@@ -81,7 +81,7 @@ class CiScriptsTests {
 	void eachTestThatTheGuaranteesOfTheLocksCiteRunsInAScript() throws IOException {
 		Set<String> scripted = find(SELECTED_TAGS, read(".ci/run") + read(".ci/release"));
 		List<Path> tests = files(".*(Tests|IT)\\.java");
-		Set<String> cited = find("`(\\w+(?:Tests|IT))`", read("src/docs/explanation/locks.md"));
+		Set<String> cited = find("`(\\w+(?:Tests|IT))`", read("src/docs/explanation/guarantees.md"));
 
 		assertThat(cited).isNotEmpty()
 			.allSatisfy((name) -> assertThat(tests).as(name).anyMatch((file) -> file.endsWith(name + ".java")));

@@ -42,7 +42,23 @@ import org.jspecify.annotations.Nullable;
  * can take that lock again. This applies to an exclusive, renewed lock without
  * {@code maxHold} or {@code keepAtLeast} that is taken by a blocking method and closed on
  * the same thread, both inside that transaction.
- * {@link AcquireOptions#withReleaseOnClose()} opts out.
+ * {@link AcquireOptions#withReleaseOnClose()} opts out. While a transaction keeps a lock:
+ * <ul>
+ * <li>The closed {@link HeldLock} is no longer held, and its {@code onLost} listeners are
+ * not called. The lease still appears in {@link #heldLocks()} and in the metrics, and
+ * losing it publishes a {@link LostLock} event. Closing that lease rolls the transaction
+ * back.
+ * <li>Asynchronous requests and requests without renewal cannot reuse the lock, and wait
+ * until the transaction ends. A {@code LockRegistry} throws
+ * {@code CannotAcquireLockException} if another thread is already waiting for the lock in
+ * that registry.
+ * <li>A {@code @WithLock} method reuses the lock and ignores its {@code keepAtLeast},
+ * like any reentrant call.
+ * <li>{@link #acquireAll} reuses kept locks and requests only the others. If that results
+ * in several leases, {@link HeldLock#fencingToken()} throws an
+ * {@link IllegalStateException}, because they have no common token. To avoid that, take
+ * all the locks in the first call, or take each one separately.
+ * </ul>
  * <p>
  * All methods may be called by several threads at the same time, so one client per
  * process is enough. Close the client when the process stops: {@link #close()} releases

@@ -29,6 +29,13 @@ import org.springframework.integration.zookeeper.lock.ZookeeperLockRegistry;
  * A {@link ZookeeperLockRegistry} whose holds end with their session, and that notifies
  * listeners when the connection is lost. The registry stores only held locks, so the
  * cache of the superclass stays empty.
+ * <p>
+ * A lock is also lost when its znode is deleted, and is treated as lost while ZooKeeper
+ * has not confirmed a reentry. Only {@code tryLock} waits for that confirmation: up to
+ * the given time or a third of the session timeout, whichever is longer. Without a
+ * connection, {@code unlock} waits until the connection is back, or until both the
+ * session and Curator's retries have ended. An interrupt during {@code lock()} causes an
+ * {@link IllegalStateException}.
  */
 final class HoldingZookeeperLockRegistry extends ZookeeperLockRegistry {
 

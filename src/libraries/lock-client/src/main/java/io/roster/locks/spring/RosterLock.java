@@ -22,6 +22,10 @@ import org.springframework.integration.support.locks.DistributedLock;
  * <p>
  * If the lock has been lost, the thread must call {@link #unlock()} before it can acquire
  * the lock again.
+ * <p>
+ * Reentering the lock never waits, and an interrupt does not end the wait of
+ * {@link #lock()}. Without a connection, {@link #unlock()} waits up to 5 s. The
+ * registry's {@code renewLock} can lengthen the TTL, but never shortens it.
  */
 public interface RosterLock extends DistributedLock {
 

@@ -23,7 +23,7 @@
  * </ul>
  * <p>
  * A checker compares what the clients saw with ZooKeeper's transaction logs. The
- * guarantees of explanation/locks.md must hold, and these rules:
+ * guarantees of explanation/guarantees.md must hold, and these rules:
  * <ul>
  * <li>The time of each client ends at its own deadline.</li>
  * <li>An operator can always add permits. Only a declaration changes the kind of a

@@ -52,7 +52,7 @@ class NginxLocksIT {
 		try (LocalEnsemble ensemble = LocalEnsemble.start(1);
 				RunningApplication locks = RunningApplication.launch("lock-service", FreePorts.next(), folder,
 						"spring.cloud.zookeeper.connect-string=" + ensemble.connectString())) {
-			Example line = Example.of("reference/locks-special-cases.md", "proxy_pass")
+			Example line = Example.of("how-to/locks.md", "proxy_pass")
 				.with("http://lock-service:8770", locks.awaitReady().uri("").toString());
 			URI proxy = URI.create("http://127.0.0.1:" + FreePorts.next());
 			Files.writeString(folder.resolve("nginx.conf"), CONFIGURATION.formatted(proxy.getAuthority(), line.text()));

@@ -61,6 +61,12 @@ public final class JdbcFence {
 	 * thread, except for read-only transactions around the current one. Throws a
 	 * {@code StaleTokenException} if a database has accepted a greater token. Otherwise
 	 * stores the token, which locks its row until the transaction ends.
+	 * <p>
+	 * The method's own read-only transaction is skipped if its database rejects writes
+	 * and the token is checked in another database. If a read-write transaction is open
+	 * in the same database, the token is checked there, and again when the read-only
+	 * transaction commits. The read-only transaction of a manager that is not a bean is
+	 * recognized only if the driver reports it, which H2's driver does not.
 	 * @param beganBeforeGrant whether a transaction began before the lock was granted, in
 	 * which case an outdated snapshot is also rejected
 	 * @throws IllegalStateException if there is no transactional JDBC connection, or if
