@@ -30,7 +30,7 @@ class KindTests {
 	@Test
 	void theManualHasEachKindWithItsExitCodeAndNoOther() throws IOException {
 		// The command does not list the console's own lines, so they have no exit code.
-		List<MatchResult> rows = ROW.matcher(Files.readString(Path.of("../src/docs/reference/findings.md")))
+		List<MatchResult> rows = ROW.matcher(Files.readString(Path.of("../src/docs/how-to/operate.md")))
 			.results()
 			.filter((row) -> Character.isDigit(row.group(2).charAt(0)))
 			.toList();

@@ -12,7 +12,7 @@ import io.roster.acceptance.Repository;
 /**
  * The manual's table of findings. A comment in a row names its kinds.
  *
- * @param text the whole page
+ * @param text the whole page, without the links around the names of alerts
  */
 record FindingsPage(String text) {
 
@@ -21,10 +21,13 @@ record FindingsPage(String text) {
 
 	private static final Pattern ALERT = Pattern.compile("Roster\\w+, (critical|warning)");
 
+	private static final Pattern RUNBOOK_LINK = Pattern.compile("\\[(Roster\\w+)]\\(#\\w+\\)");
+
 	private static final Pattern KINDS = Pattern.compile("<!-- (.+) -->");
 
 	static FindingsPage read() throws IOException {
-		return new FindingsPage(Files.readString(Repository.root().resolve("src/docs/reference/findings.md")));
+		String page = Files.readString(Repository.root().resolve("src/docs/how-to/operate.md"));
+		return new FindingsPage(RUNBOOK_LINK.matcher(page).replaceAll("$1"));
 	}
 
 	List<Row> rows() {
@@ -59,7 +62,7 @@ record FindingsPage(String text) {
 			return switch (this.exitCode) {
 				case "2" -> this.colour.equals("red") && this.alert.endsWith("critical");
 				case "1" -> this.colour.equals("yellow") && this.alert.endsWith("warning");
-				default -> this.colour.equals("grey") && this.alert.equals(DASH);
+				default -> this.colour.equals("gray") && this.alert.equals(DASH);
 			};
 		}
 
@@ -69,7 +72,7 @@ record FindingsPage(String text) {
 			return switch (this.colour) {
 				case "red" -> "bad";
 				case "yellow" -> "warn";
-				case "grey" -> isPlannedWork ? "" : "notice";
+				case "gray" -> isPlannedWork ? "" : "notice";
 				default -> throw new IllegalStateException("The overview has no colour " + this.colour);
 			};
 		}

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * People search the page about operation for the messages that they see. So it has the
+ * People search the troubleshooting page for the messages that they see. So it has the
  * messages of today's code.
  */
 @Tag("slow")
@@ -28,7 +28,7 @@ class LogMessagesTests {
 
 	@Test
 	void everyDocumentedLogMessageExistsInTheCode() throws IOException {
-		String page = Files.readString(Repository.root().resolve("src/docs/how-to/operate.md"));
+		String page = Files.readString(Repository.root().resolve("src/docs/how-to/troubleshooting.md"));
 		List<String> messages = OWN.matcher(page)
 			.results()
 			.flatMap((section) -> MESSAGE.matcher(section.group(1)).results())

@@ -48,7 +48,7 @@ class AlertsWithoutHelmIT {
 		.atMost(Duration.ofMinutes(2))
 		.pollInterval(Duration.ofSeconds(2));
 
-	private final PageCommands guide = PageCommands.read("alerts-without-helm.md");
+	private final PageCommands guide = PageCommands.read("operate.md");
 
 	private final String operatorKey = ApiKeys.random();
 
@@ -92,7 +92,7 @@ class AlertsWithoutHelmIT {
 		this.servers.get(2).stop();
 
 		AWAIT.atMost(Duration.ofMinutes(7))
-			.untilAsserted(() -> assertThat(run(this.guide.block("Raise a first alert", "query")).strip())
+			.untilAsserted(() -> assertThat(run(this.guide.block("Raise a test alert", "query")).strip())
 				.contains("RosterMemberDown")
 				.hasLineCount(1));
 		AWAIT.untilAsserted(() -> assertThat(this.notifications).isNotEmpty()
@@ -121,7 +121,7 @@ class AlertsWithoutHelmIT {
 			.at("/instances/0/id")
 			.asString();
 		run("ROSTER_KEY=" + this.operatorKey + "\n"
-				+ PageCommands.read("operate.md")
+				+ PageCommands.read("troubleshooting.md")
 					.block("Remove a stale entry", "curl")
 					.replace("127.0.0.1:8760", "127.0.0.1:" + server.port())
 					.replace("NAME/instances/ID", "mail/instances/" + id));
