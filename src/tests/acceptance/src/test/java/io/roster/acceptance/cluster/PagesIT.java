@@ -50,7 +50,7 @@ class PagesIT {
 
 	private static final PageCommands DAILY_WORK = PageCommands.read("daily-work.md");
 
-	private static final PageCommands SET_UP = PageCommands.read("set-up-command.md");
+	private static final PageCommands SET_UP = PageCommands.read("daily-work.md");
 
 	private static final PageCommands BACKUP = PageCommands.read("backup.md");
 

@@ -25,7 +25,7 @@ class ScheduledBackupIT {
 	private static final String GET = "Get a scheduled backup";
 
 	/** Defines the function {@code roster}. The operator has {@code k} already. */
-	private static final String COMMAND = PageCommands.read("set-up-command.md")
+	private static final String COMMAND = PageCommands.read("daily-work.md")
 		.block("On Kubernetes", "roster()")
 		.replaceFirst("alias .*", "");
 
