@@ -11,7 +11,7 @@
 
   <artifactId>roster-footprint-comparison</artifactId>
   <name>Roster :: Footprint :: Comparison</name>
-  <description>Adds Roster to the ordinary application, and compares the differences with the manual</description>
+  <description>Adds Roster to the ordinary application, and compares the differences with the documented ones</description>
 
   <properties>
     <jar.skipIfEmpty>true</jar.skipIfEmpty>

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The post-processors that Roster's jars add to an application. The reference page
+ * The post-processors that Roster's jars add to an application. The README of these tests
  * describes their effects without their names, so update it when these lists change.
  */
 final class PostProcessors {

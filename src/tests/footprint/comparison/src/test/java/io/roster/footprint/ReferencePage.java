@@ -9,18 +9,28 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** The tables of the page "What Roster changes in your application". */
+/**
+ * The tables that describe what Roster changes in an application: the inventory in the
+ * README of these tests, and the defaults in the manual.
+ */
 final class ReferencePage {
 
-	private static final Path FILE = Path.of("../../../docs/reference/application-changes.md");
+	private static final Path INVENTORY = Path.of("../README.md");
+
+	private static final Path MANUAL = Path.of("../../../docs/reference/java-api.md");
 
 	private static final Pattern CODE = Pattern.compile("`([^`]+)`");
 
 	private final List<Row> rows = new ArrayList<>();
 
 	ReferencePage() throws IOException {
+		readTables(INVENTORY);
+		readTables(MANUAL);
+	}
+
+	private void readTables(Path file) throws IOException {
 		String heading = "";
-		for (String line : Files.readAllLines(FILE)) {
+		for (String line : Files.readAllLines(file)) {
 			if (line.startsWith("#")) {
 				heading = line.replaceFirst("#+ ", "");
 			}
