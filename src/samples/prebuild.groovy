@@ -54,7 +54,7 @@ copy('config-client', 'bom-first') { pom -> manage(pom, (pom =~ rosterBom)[0] + 
 // With Spring Cloud, but without Roster's starter, which brings the right versions.
 copy('config-client', 'lock-client') { pom -> bomAlone(pom).replace('roster-discovery-spring-boot-starter', 'roster-lock-client') }
 if (otherVersions) {
-    def settings = new File(basedir, 'target/lock-client/config-client/src/main/resources/application.yml')
+    def settings = new File(basedir, 'target/lock-client/config-client/src/test/resources/application.yml')
     settings.text = settings.text.replace('enabled: true', 'enabled: false')
     // TestConfig needs the starter. WrittenValueTests stays.
     ['RidePropertiesTests', 'PushedValuesTests'].each {

@@ -8,7 +8,7 @@ spring:
       discovery:
         enabled: true
   config:
-    import: "optional:configserver:,zookeeper:"
+    import: "configserver:,zookeeper:"
 roster:
   config:
     snapshot-file: /var/lib/trips/config.json
