@@ -66,7 +66,8 @@ import static org.awaitility.Awaitility.await;
 
 /**
  * Runs the documented settings of Spring Cloud ZooKeeper with its own discovery and with
- * Roster's. Each difference has a row in {@code reference/spring-cloud-zookeeper.md}.
+ * Roster's. Each difference has a row in
+ * {@code how-to/move-from-spring-cloud-zookeeper.md}.
  */
 @Tag("slow")
 @ExtendWith(OutputCaptureExtension.class)
