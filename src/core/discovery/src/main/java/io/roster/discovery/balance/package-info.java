@@ -1,8 +1,7 @@
 /**
  * Selects the instance that receives the next request. This package does not depend on a
- * connection, Spring or a particular clock. The rules are described in "Calls: rules and
- * limits" and "Calls: special cases" in the manual. Begin with the table in
- * {@code AttemptOutcome}.
+ * connection, Spring or a particular clock. The rules are described in "Register and call
+ * services" in the manual. Begin with the table in {@code AttemptOutcome}.
  * <ol>
  * <li>{@code Attempts} determines the order in which a request tries its lane, the local
  * data centre and the reserve, and decides whether the request is retried.</li>
