@@ -1,4 +1,4 @@
-# "docker compose up" builds Roster and starts it with a demo, for this machine alone: src/docs/how-to/compose.md
+# "docker compose up" builds Roster and starts it with a demo, for this machine alone: src/docs/how-to/virtual-machines.md
 #   http://127.0.0.1:8760  the console; its API key is rk_demo
 #   http://127.0.0.1:8780  the demo: which instance serves each request
 name: roster

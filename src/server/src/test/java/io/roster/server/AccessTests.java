@@ -65,8 +65,8 @@ class AccessTests {
 		Map<String, String> deeds = EndpointDeeds.ofLockService();
 		deeds.putAll(EndpointDeeds.ofRegistryServer());
 		// Each service has a description of its own.
-		deeds.put("GET /v3/api-docs/{group}", "health, info and pages without data: look");
-		deeds.put("GET /v3/api-docs.yaml/{group}", "health, info and pages without data: look");
+		deeds.put("GET /v3/api-docs/{group}", "health, info and pages without data: view");
+		deeds.put("GET /v3/api-docs.yaml/{group}", "health, info and pages without data: view");
 		return deeds;
 	}
 

@@ -35,7 +35,7 @@ final class PageSettings {
 
 	/** The arguments for each of three machines, but for the list of members. */
 	List<String> ofThreeMachines() {
-		return ARGUMENT.matcher(PageCommands.read("three-machines.md").block("Without the package", "--members"))
+		return ARGUMENT.matcher(PageCommands.read("virtual-machines.md").block("Without the package", "--members"))
 			.results()
 			.map((argument) -> argument.group(1))
 			.toList();
@@ -60,8 +60,8 @@ final class PageSettings {
 	}
 
 	/**
-	 * The variables of a service in compose.yaml after the steps of compose.md, as
-	 * {@code NAME=value}.
+	 * The variables of a service in compose.yaml after the steps of virtual-machines.md,
+	 * as {@code NAME=value}.
 	 */
 	List<String> ofCompose(String service) throws IOException {
 		String file = read("compose.yaml").replaceAll("(?m)^( +)#(?=[A-Z])", "$1")

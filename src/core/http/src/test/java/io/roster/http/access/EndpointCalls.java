@@ -91,7 +91,7 @@ public final class EndpointCalls {
 	 * Checks that everybody without the role that each endpoint needs is refused, and
 	 * that nobody else is; and so with every other method at the same paths.
 	 * @param deeds what each endpoint does, as it is in the table of roles in
-	 * src/docs/reference/security.md: {@code instances: register}
+	 * src/docs/how-to/secure.md: {@code instances: register}
 	 */
 	public void verify(Map<String, String> deeds) throws IOException, InterruptedException {
 		Set<String> endpoints = endpoints();

@@ -18,9 +18,9 @@ import static org.assertj.core.api.Assertions.assertThat;
  */
 final class RoleTable {
 
-	private static final String PAGE = "src/docs/reference/security.md";
+	private static final String PAGE = "src/docs/how-to/secure.md";
 
-	private static final String HEAD = "| thing | everybody | `viewer` | `client` | `operator` |";
+	private static final String HEAD = "| Resource | Everyone | `viewer` | `client` | `operator` |";
 
 	/** The columns, and with them the least role that has a verb. */
 	private static final List<String> ROLES = List.of(EndpointCalls.OPEN, "viewer", "client", "operator");
