@@ -170,7 +170,7 @@ but only after a part of the upgrade has been applied.
   (printf "%q has the size %s and the class %q." .metadata.name $size $class)
   "Delete the StatefulSet without its pods, and upgrade again:"
   (printf "kubectl -n %s delete statefulset %s --cascade=orphan." $.Release.Namespace $name)
-  "Then give each member its new volumes: \"Change the volumes\" in src/docs/how-to/kubernetes.md.") -}}
+  "Then give each member its new volumes: \"Change the volumes\" in src/docs/how-to/kubernetes-volumes.md.") -}}
 {{- end -}}
 {{- end -}}
 {{- end }}
