@@ -60,7 +60,7 @@ class TeamsIT {
 
 	private static final List<String> TEAMS = List.of("red", "blue");
 
-	private static final String PAGE = "src/docs/reference/teams.md";
+	private static final String PAGE = "src/docs/how-to/teams.md";
 
 	private static final Map<String, String> PATHS = Map.of("red", "/red", "blue", "/teams/blue");
 
@@ -194,7 +194,7 @@ class TeamsIT {
 	}
 
 	private void aConfiguredTeamLeavesNothing() throws Exception {
-		ZkCli.run(this.ensemble.connectString(), commands("To change a quota", "blue"));
+		ZkCli.run(this.ensemble.connectString(), commands("To set or change a quota", "blue"));
 		assertThat(this.roster.output("teams")).containsPattern("teams/blue +\\d+ +200,000 .* 200 MB +CONFIGURED");
 		Stream.of(this.applications, this.registries, this.locks).forEach((all) -> one(all, "blue").kill());
 		// While it knows the team, it would create the znode again.

@@ -19,7 +19,7 @@ final class Operator {
 	private static final Path FOLDER = Path.of("target/operator");
 
 	/** The function that the page defines for upgrades. */
-	private static final String UP = PageCommands.read("kubernetes.md").block("Define `k` and `up`", "up()");
+	private static final String UP = GuideStep.DEFINE_UP.commands();
 
 	private final Settings settings;
 

@@ -40,27 +40,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 @TestMethodOrder(OrderAnnotation.class)
 class PagesIT {
 
-	private static final PageCommands KUBERNETES = PageCommands.read("kubernetes.md");
+	private static final String UPGRADE = GuideStep.UPGRADE_IMAGES.commands();
 
-	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
+	private static final String TEST = GuideStep.INSTALL.commands().replaceAll("(?s).*(?=helm test)", "");
 
-	private static final PageCommands VOLUMES = PageCommands.read("kubernetes-volumes.md");
-
-	private static final PageCommands PASSWORDS = PageCommands.read("kubernetes-passwords.md");
-
-	private static final PageCommands DAILY_WORK = PageCommands.read("daily-work.md");
-
-	private static final PageCommands SET_UP = PageCommands.read("daily-work.md");
-
-	private static final PageCommands BACKUP = PageCommands.read("backup.md");
-
-	private static final PageCommands RECOVER = PageCommands.read("recover.md");
-
-	private static final String UPGRADE = UPGRADES.block("Upgrade and roll back", "up");
-
-	private static final String TEST = KUBERNETES.block("Install", "helm test").replaceAll("(?s).*(?=helm test)", "");
-
-	private static final String RESTART = PASSWORDS.block("Replace keys and passwords on Kubernetes", "restart()");
+	private static final String RESTART = GuideStep.DEFINE_STORE_AND_RESTART.commands();
 
 	/** registry-server changes all znodes soon after its start. */
 	private static final Duration ACLS_CHANGE = Duration.ofMinutes(2);
@@ -103,10 +87,10 @@ class PagesIT {
 	@Test
 	@Order(1)
 	void installsAnOlderChart() throws IOException {
-		this.operator.run(KUBERNETES.block("Install", "helm install").replace("helm/roster", olderChart().toString()));
+		this.operator.run(GuideStep.INSTALL.commands().replace("helm/roster", olderChart().toString()));
 		this.cluster.awaitReady();
 		this.installed = true;
-		assertThat(this.operator.run(KUBERNETES.block("Credentials", "{.data.operator}")))
+		assertThat(this.operator.run(GuideStep.READ_OPERATOR_KEY.commands()))
 			.isEqualTo(Access.of(this.cluster).key("operator"));
 	}
 
@@ -141,16 +125,16 @@ class PagesIT {
 	@Test
 	@Order(3)
 	void theVolumesAreChangedOneMemberAfterTheOther() {
-		String change = VOLUMES.block("Change the volumes", "--cascade=orphan");
+		String change = GuideStep.CHANGE_VOLUMES.commands();
 		assertThatThrownBy(() -> this.operator.run(change.replaceAll("(?m)^k delete.*$", "")))
 			.hasMessageContaining("delete statefulset zookeeper --cascade=orphan");
 		this.operator.run(change);
-		this.operator.run(VOLUMES.block("Replace a member", "k delete pvc"));
+		this.operator.run(GuideStep.REPLACE_MEMBER.commands());
 		this.cluster.awaitReady();
 		assertThat(size("data-zookeeper-2")).isEqualTo("8Gi");
 		assertThat(size("data-zookeeper-1")).isNotEqualTo("8Gi");
 		if (isExpandable("data-zookeeper-1")) {
-			this.operator.run(VOLUMES.block("Change the volumes", "k patch pvc"));
+			this.operator.run(GuideStep.EXPAND_VOLUMES.commands());
 			assertThat(size("data-zookeeper-1")).isEqualTo("8Gi");
 		}
 	}
@@ -182,7 +166,7 @@ class PagesIT {
 	@Order(4)
 	void anApiKeyIsReplaced() {
 		String old = Access.of(this.cluster).key("client");
-		String make = PASSWORDS.block("An API key", "openssl");
+		String make = GuideStep.ADD_API_KEY.commands();
 		String key = this.operator.run(RESTART, make, "echo $key").lines().reduce((first, last) -> last).orElseThrow();
 		// An old pod still answers while it stops.
 		this.cluster.awaitReady();
@@ -190,7 +174,7 @@ class PagesIT {
 		assertThat(both.acquire(old)).isEqualTo(200);
 		assertThat(both.acquire(key)).isEqualTo(200);
 		this.operator.run(RESTART, "key=" + key + "; hash=$(printf %s \"$key\" | sha256sum | cut -c 1-64)",
-				PASSWORDS.block("An API key", "additional-hash: null"));
+				GuideStep.REMOVE_OLD_API_KEY.commands());
 		this.cluster.awaitReady();
 		Access one = Access.of(this.cluster);
 		assertThat(one.key("client")).isEqualTo(key);
@@ -202,11 +186,11 @@ class PagesIT {
 	@Order(5)
 	void aRollbackKeepsAReplacedPassword() {
 		Map<String, Map<String, String>> old = this.cluster.secrets();
-		this.operator.run(RESTART, PASSWORDS.block("Roster's ZooKeeper password", "$new"));
+		this.operator.run(RESTART, GuideStep.REPLACE_ROSTER_PASSWORD.commands());
 		Map<String, Map<String, String>> replaced = this.cluster.secrets();
 		assertThat(replaced).isNotEqualTo(old);
 		this.operator.run(UPGRADE.strip() + " --set zookeeper.heapMiB=504");
-		this.operator.run(UPGRADES.block("Upgrade and roll back", "helm rollback"));
+		this.operator.run(GuideStep.ROLL_BACK.commands());
 		this.cluster.awaitReady();
 		assertThat(heap()).isEqualTo("512");
 		assertThat(this.cluster.secrets()).isEqualTo(replaced);
@@ -216,16 +200,16 @@ class PagesIT {
 	@Test
 	@Order(6)
 	void thePasswordOfTheApplicationsIsReplaced() {
-		String heading = "The applications' ZooKeeper password";
 		String old = Access.of(this.cluster).clientLogin();
-		this.operator.run(RESTART, PASSWORDS.block(heading, "old="), PASSWORDS.block(heading, "client-password: $new"));
+		this.operator.run(RESTART, GuideStep.ADD_CLIENT_PASSWORD.commands(),
+				GuideStep.SWITCH_CLIENT_PASSWORD.commands());
 		String replaced = Access.of(this.cluster).clientLogin();
 		assertThat(replaced).isNotEqualTo(old);
 		Awaitility.await("both passwords")
 			.atMost(ACLS_CHANGE)
 			.untilAsserted(() -> assertThat(List.of(zkCli(old, "ls /servers"), zkCli(replaced, "ls /servers")))
 				.noneMatch(PagesIT::isRefused));
-		this.operator.run(RESTART, PASSWORDS.block(heading, "null"));
+		this.operator.run(RESTART, GuideStep.REMOVE_OLD_CLIENT_PASSWORD.commands());
 		Awaitility.await("the end of the old password")
 			.atMost(ACLS_CHANGE)
 			.until(() -> isRefused(zkCli(old, "ls /servers")));
@@ -241,9 +225,8 @@ class PagesIT {
 	void aLockIsTakenAwayFromAHolderThatHangs() {
 		Access access = Access.of(this.cluster);
 		assertThat(access.acquire(access.key("client"), "cluster-test-hangs", "10m")).isEqualTo(200);
-		String heading = "Remove a lock whose holder hangs";
-		String commands = String.join("\n", SET_UP.block("On Kubernetes", "ROSTER_KEY"),
-				DAILY_WORK.block(heading, "roster locks"), DAILY_WORK.block(heading, "--force"));
+		String commands = String.join("\n", GuideStep.DEFINE_ROSTER.commands(), GuideStep.LIST_LOCKS.commands(),
+				GuideStep.REVOKE_LEASE.commands());
 		assertThat(this.operator.run(commands.replace("NAME", "cluster-test-hangs"))).containsSubsequence("HOLDER",
 				"cluster-test-hangs", "holds", "test: REVOKED", "test: RELEASED");
 	}
@@ -251,13 +234,12 @@ class PagesIT {
 	@Test
 	@Order(8)
 	void aLostMajorityIsRestoredFromABackup() {
-		String begin = "cd " + Operator.file("") + "\n" + SET_UP.block("On Kubernetes", "ROSTER_KEY");
-		this.operator.run(begin, "roster config set cluster-test kept before",
-				BACKUP.block("Back up", "roster backup -"), "mv roster-2*.snapshot BACKUP.snapshot",
-				"roster config set cluster-test kept after");
-		this.operator.run(RECOVER.block("On Kubernetes", "k delete pvc"),
+		String begin = "cd " + Operator.file("") + "\n" + GuideStep.DEFINE_ROSTER.commands();
+		this.operator.run(begin, "roster config set cluster-test kept before", GuideStep.BACK_UP.commands(),
+				"mv roster-2*.snapshot BACKUP.snapshot", "roster config set cluster-test kept after");
+		this.operator.run(GuideStep.RECREATE_ENSEMBLE.commands(),
 				"k replace --force -f " + Operator.file("roster-secrets.yaml"));
-		this.operator.run(begin, BACKUP.block("Restore", "--yes"), RECOVER.block("On Kubernetes", "--replicas=2"));
+		this.operator.run(begin, GuideStep.RESTORE.commands(), GuideStep.START_LOCK_SERVICE.commands());
 		this.cluster.awaitReady();
 		assertThat(this.operator.run(begin, "roster config get cluster-test kept")).contains("before");
 	}
@@ -265,19 +247,18 @@ class PagesIT {
 	@Test
 	@Order(9)
 	void aLostNamespaceIsRebuiltFromTheFilesOfABackup() {
-		String heading = "In a new cluster or namespace";
-		String roster = SET_UP.block("On Kubernetes", "ROSTER_KEY");
+		String roster = GuideStep.DEFINE_ROSTER.commands();
 		String begin = "NS=%s; cd %s; ln -sfn %s helm".formatted(this.cluster.namespace(), Operator.file(""),
 				Repository.root().resolve("helm"));
-		this.operator.run(begin, roster, "roster config set cluster-test kept rebuilt",
-				BACKUP.block("Back up", "roster backup -"), "mv roster-2*.snapshot BACKUP.snapshot");
+		this.operator.run(begin, roster, "roster config set cluster-test kept rebuilt", GuideStep.BACK_UP.commands(),
+				"mv roster-2*.snapshot BACKUP.snapshot");
 		Map<String, Map<String, String>> secrets = this.cluster.secrets();
 		this.cluster.deleteNamespace();
 		this.cluster.createNamespace();
-		this.operator.run(begin, RECOVER.block(heading, "roster-secrets.yaml"));
-		this.operator.run(begin, RECOVER.block(heading, "helm install"));
-		this.operator.run(begin, roster, RECOVER.block(heading, "roster restore"));
-		this.operator.run(begin, RECOVER.block(heading, "helm upgrade"));
+		this.operator.run(begin, GuideStep.REBUILD_SECRETS.commands());
+		this.operator.run(begin, GuideStep.REBUILD_RELEASE.commands());
+		this.operator.run(begin, roster, GuideStep.REBUILD_DATA.commands());
+		this.operator.run(begin, GuideStep.REBUILD_LOCK_SERVICE.commands());
 		assertThat(this.cluster.secrets()).isEqualTo(secrets);
 		assertThat(this.operator.run(roster, "roster config get cluster-test kept")).contains("rebuilt");
 	}
@@ -296,8 +277,8 @@ class PagesIT {
 	void theEnsembleGrowsAndShrinks() {
 		assertThatThrownBy(() -> this.operator.run(UPGRADE.strip() + " --set zookeeper.members=5"))
 			.hasMessageContaining("two majorities");
-		UPGRADES.block("Scale", "zookeeper.members=5").lines().forEach(this::scale);
-		this.operator.run(UPGRADES.block("Observers", "zookeeper.observers=2"));
+		GuideStep.SCALE_TO_FIVE.commands().lines().forEach(this::scale);
+		this.operator.run(GuideStep.ADD_OBSERVERS.commands());
 		assertThat(this.cluster.pods(Cluster.ENSEMBLE)).hasSize(5);
 		assertThat(this.operator.run("helm get notes roster -n roster")).contains("observer-1.observer");
 		scale(UPGRADE.strip() + " --set zookeeper.members=4 --set zookeeper.observers=0");
@@ -314,7 +295,7 @@ class PagesIT {
 				Awaitility.await().atMost(Duration.ofMinutes(3)).until(scaled::isDone);
 			}
 			catch (ConditionTimeoutException ex) {
-				this.operator.run(UPGRADES.block("The upgrade hangs", "k delete pod"));
+				this.operator.run(GuideStep.RESTART_OLD_MEMBERS.commands());
 			}
 		}
 		scaled.join();
@@ -323,8 +304,8 @@ class PagesIT {
 	@Test
 	@Order(11)
 	void theUninstallCommandsLeaveNoPodsOrSecrets() {
-		this.operator.run(KUBERNETES.block("Uninstall", "helm uninstall"));
-		this.operator.run(KUBERNETES.block("Uninstall", "k delete pvc"));
+		this.operator.run(GuideStep.UNINSTALL.commands());
+		this.operator.run(GuideStep.DELETE_ALL_DATA.commands());
 		Awaitility.await("the end of all pods").until(() -> this.cluster.parts().isEmpty());
 		assertThat(this.cluster.secrets()).isEqualTo(Map.of());
 	}

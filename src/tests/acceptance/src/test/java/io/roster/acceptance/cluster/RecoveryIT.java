@@ -24,12 +24,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("cluster")
 class RecoveryIT {
 
-	private static final PageCommands TLS = PageCommands.read("kubernetes-tls.md");
-
-	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
-
-	private static final PageCommands RECOVER = PageCommands.read("recover.md");
-
 	private static final String NO_EMPTY_VOTES = " --set zookeeper.env.JVMFLAGS=-Dzookeeper.db.autocreate=false";
 
 	private static final String NO_PODS = " --set nodeSelector.node=none";
@@ -95,23 +89,23 @@ class RecoveryIT {
 		run("helm install other helm/roster -n roster" + NO_PODS);
 		await().atMost(Duration.ofMinutes(1)).until(() -> run("k get pvc").contains("data-other-zookeeper-2"));
 		run("helm uninstall other -n roster");
-		run(RECOVER.block("On Kubernetes", "k delete pvc").replaceAll("k rollout status.*", ""));
+		run(GuideStep.RECREATE_ENSEMBLE.commands().replaceAll("k rollout status.*", ""));
 		assertThat(run("k get pvc")).contains("data-other-zookeeper-2");
 	}
 
 	@Test
 	void theSavedSecretsAndValuesOfAnotherNamespaceAreInstalled(@TempDir Path folder) {
-		String heading = "In a new cluster or namespace";
 		String begin = "set -e; NS=%s; ln -sfn \"$PWD/helm\" %s; cd %2$s".formatted(this.cluster.namespace(), folder);
 		install(NO_PODS + " --set tls.mode=required");
 		up(NO_EMPTY_VOTES);
 		Map<String, String> users = this.cluster.secrets().get("roster-zookeeper");
-		run(begin, PageCommands.read("backup.md").block("Back up", "helm get values").replaceAll("roster backup.*", ""),
+		run(begin, GuideStep.BACK_UP.commands().replaceAll("roster backup.*", ""),
 				"sed -i.bak 's/namespace: .*/namespace: lost/' roster-secrets.yaml");
 		this.cluster.deleteNamespace();
 		this.cluster.createNamespace();
-		for (String step : List.of("roster-secrets.yaml", "delete secret", "helm install", "helm upgrade")) {
-			run(begin, RECOVER.block(heading, step).replaceAll(" --wait|helm test.*", ""));
+		for (GuideStep step : List.of(GuideStep.REBUILD_SECRETS, GuideStep.REBUILD_CERTIFICATES,
+				GuideStep.REBUILD_RELEASE, GuideStep.REBUILD_LOCK_SERVICE)) {
+			run(begin, step.commands().replaceAll(" --wait|helm test.*", ""));
 		}
 		assertThat(this.cluster.secrets()).containsEntry("roster-zookeeper", users);
 		assertThat(run("k get statefulset zookeeper -o jsonpath={..env}")).contains("autocreate=false");
@@ -120,13 +114,11 @@ class RecoveryIT {
 
 	@Test
 	void aRenderingKeepsTheSecretsThatThePageCreates() {
-		PageCommands page = PageCommands.read("../reference/chart.md");
-		String heading = "`helm template` and Argo CD";
-		run(page.block(heading, "create secret").replace("kubectl create namespace roster", "set -e"));
+		run(GuideStep.CREATE_SECRETS.commands().replace("kubectl create namespace roster", "set -e"));
 		String read = "k get secret roster-access roster-zookeeper roster-members -o jsonpath={..data}";
 		String secrets = run(read);
 		assertThat(secrets).contains("operator-hash", "session-key", "client-password");
-		run(page.block(heading, "helm template").replace(" -f my-values.yaml", NO_PODS));
+		run(GuideStep.APPLY_TEMPLATE.commands().replace(" -f my-values.yaml", NO_PODS));
 		assertThat(run(read)).isEqualTo(secrets);
 	}
 
@@ -185,7 +177,7 @@ class RecoveryIT {
 		install(NO_PODS + " --set tls.mode=required");
 		assertThatThrownBy(() -> up("--set tls.renewal=switch")).hasMessageContaining("tls.renewal=prepare");
 		Certificate first = certificate();
-		for (String step : TLS.block("Renew the certificates", "prepare").lines().toList()) {
+		for (String step : GuideStep.RENEW_CERTIFICATES.commands().lines().toList()) {
 			Certificate before = certificate();
 			run(step.replaceFirst("up", "up --wait=false"));
 			assertThat(trusts(certificate(), before)).as(step).isTrue();
@@ -213,7 +205,7 @@ class RecoveryIT {
 			.until(() -> run("k get pods").split("CrashLoopBackOff|Error", -1).length > 3);
 		for (String values : List.of("zookeeper.env.SERVER_JVMFLAGS=", "zookeeper.members=4")) {
 			up("--set " + values);
-			run(UPGRADES.block("The upgrade hangs", "k delete pod").strip() + " --timeout=10m");
+			run(GuideStep.RESTART_OLD_MEMBERS.commands().strip() + " --timeout=10m");
 			assertThat(this.cluster.leader()).isPresent();
 		}
 		assertThat(this.cluster.pods(Cluster.ENSEMBLE)).hasSize(4);

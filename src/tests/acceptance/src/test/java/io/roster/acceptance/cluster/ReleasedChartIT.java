@@ -14,7 +14,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 /**
@@ -23,10 +22,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
  */
 @Tag("cluster")
 class ReleasedChartIT {
-
-	private static final PageCommands UPGRADES = PageCommands.read("kubernetes-upgrade.md");
-
-	private static final String LOGIN = "Turn on the members' login";
 
 	@ParameterizedTest
 	@ValueSource(booleans = { false, true })
@@ -50,30 +45,13 @@ class ReleasedChartIT {
 			Map<String, Map<String, String>> secrets = scene.cluster().secrets();
 			Operator operator = new Operator(settings.orElseThrow(), scene.cluster().version());
 			List<String> oldImages = runningImages(scene);
-			String upgrade = UPGRADES.block("Upgrade and roll back", "up ");
-			if (!tls) {
-				assertThatThrownBy(() -> operator.run(upgrade))
-					.hasMessageContaining("--set zookeeper.login.stage=offered");
-				runEachUnderLoad(scene, operator, UPGRADES.block(LOGIN, "=offered"));
-			}
+			String upgrade = GuideStep.UPGRADE_IMAGES.commands();
 			underLoad(scene, "upgrade from " + old.name(), () -> operator.run(upgrade));
 			assertThat(scene.cluster().secrets().containsKey("roster-members")).isEqualTo(!tls);
 			assertThat(runningImages(scene)).isNotEmpty().doesNotContainAnyElementsOf(oldImages);
 			secrets.forEach((name, data) -> assertThat(scene.cluster().secrets().get(name)).containsAllEntriesOf(data));
-			if (tls) {
-				underLoad(scene, "rollback to " + old.name(),
-						() -> operator.run(UPGRADES.block("Upgrade and roll back", "helm rollback")));
-			}
-			else {
-				runEachUnderLoad(scene, operator, UPGRADES.block(LOGIN, "helm rollback").replace("REVISION", "1"));
-			}
+			underLoad(scene, "rollback to " + old.name(), () -> operator.run(GuideStep.ROLL_BACK.commands()));
 			assertThat(runningImages(scene)).hasSameElementsAs(oldImages);
-		}
-	}
-
-	private static void runEachUnderLoad(Scene scene, Operator operator, String commands) throws Exception {
-		for (String command : commands.lines().toList()) {
-			underLoad(scene, command, () -> operator.run(command));
 		}
 	}
 

@@ -23,8 +23,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("cluster")
 class RenderedSecretsIT {
 
-	private static final PageCommands PASSWORDS = PageCommands.read("kubernetes-passwords.md");
-
 	private static final String VALUES = " --set nodeSelector.node=none,tls.mode=mutual ";
 
 	private Cluster cluster;
@@ -69,8 +67,8 @@ class RenderedSecretsIT {
 		String before = password();
 		makeMutable();
 		assertThat(password()).isEqualTo(before);
-		this.operator.run(PASSWORDS.block("Replace keys and passwords on Kubernetes", "store()"),
-				"restart() { :; }; up() { :; }", PASSWORDS.block("Roster's ZooKeeper password", "$new"));
+		this.operator.run(GuideStep.DEFINE_STORE_AND_RESTART.commands(), "restart() { :; }; up() { :; }",
+				GuideStep.REPLACE_ROSTER_PASSWORD.commands());
 		assertThat(password()).isNotEqualTo(before);
 	}
 
@@ -102,7 +100,7 @@ class RenderedSecretsIT {
 	}
 
 	private void makeMutable() {
-		this.operator.run(PageCommands.read("../reference/chart.md").block("`helm template` and Argo CD", "immutable"));
+		this.operator.run(GuideStep.MAKE_SECRETS_MUTABLE.commands());
 	}
 
 	private void apply(String helmOptions, String applyOptions) {

@@ -18,16 +18,8 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 @Tag("cluster")
 class ScheduledBackupIT {
 
-	private static final PageCommands BACKUP = PageCommands.read("backup.md");
-
-	private static final PageCommands RECOVER = PageCommands.read("recover.md");
-
-	private static final String GET = "Get a scheduled backup";
-
 	/** Defines the function {@code roster}. The operator has {@code k} already. */
-	private static final String COMMAND = PageCommands.read("daily-work.md")
-		.block("On Kubernetes", "roster()")
-		.replaceFirst("alias .*", "");
+	private static final String COMMAND = GuideStep.DEFINE_ROSTER.commands().replaceFirst("alias .*", "");
 
 	private static final String OLDEST = "roster-2020-01-01T000000Z.snapshot";
 
@@ -65,9 +57,9 @@ class ScheduledBackupIT {
 		Map<String, Object> values = Map.of("zookeeper.members", 1, "registryServer.replicas", 1,
 				"lockService.replicas", 0, "tls.mode", "required", "backup.keep", 2);
 		release.install(values);
-		String schedule = BACKUP.block("Schedule backups on Kubernetes", "backup.schedule");
+		String schedule = GuideStep.SCHEDULE_BACKUPS.commands();
 		run(schedule, COMMAND, "roster config set shop greeting saved");
-		run(BACKUP.block(GET, "create job"),
+		run(GuideStep.LIST_BACKUPS.commands(),
 				"k exec job/backup-files -- sh -c 'roster backup %s && cp %1$s %s && touch %2$s-1.part mine.snapshot'"
 					.formatted(OLDEST, OLD),
 				"k delete job backup-files");
@@ -79,13 +71,13 @@ class ScheduledBackupIT {
 		run(schedule);
 		assertThat(run(COMMAND, "roster config get shop || true")).doesNotContain("saved");
 
-		run(BACKUP.block(GET, "create job"));
+		run(GuideStep.LIST_BACKUPS.commands());
 		List<String> files = run("k exec job/backup-files -- ls").lines()
 			.filter((file) -> !file.equals("lost+found"))
 			.toList();
 		assertThat(files).hasSize(3).startsWith("mine.snapshot", OLD);
-		run("cd " + folder, BACKUP.block(GET, "cat FILE").replace("FILE", files.get(2)), COMMAND,
-				RECOVER.block("On Kubernetes", "roster restore"));
+		run("cd " + folder, GuideStep.DOWNLOAD_BACKUP.commands().replace("FILE", files.get(2)), COMMAND,
+				GuideStep.RESTORE_AFTER_LOSS.commands());
 		assertThat(run(COMMAND, "roster config get shop")).contains("saved");
 	}
 

@@ -70,7 +70,7 @@ class TlsStepsIT {
 	}
 
 	private static void turnOnTheLoginUnderLoad(Scene scene, Operator operator) throws Exception {
-		String commands = PageCommands.read("kubernetes-upgrade.md").block("Turn on the members' login", "=offered");
+		String commands = GuideStep.TURN_ON_LOGIN.commands();
 		for (String command : commands.lines().toList()) {
 			scene.step(command, () -> Scene.gaps(scene.underLoad(command, "", false, () -> {
 				operator.run(command);

@@ -27,9 +27,9 @@ import org.springframework.util.ClassUtils;
 import static org.assertj.core.api.Assertions.assertThat;
 
 /**
- * Runs one application with and without Roster's jars. {@link ReferencePage} must list each
- * difference, and nothing that is no difference. {@link PostProcessors} does the same for
- * internal classes.
+ * Runs one application with and without Roster's jars. {@link ReferencePage} must list
+ * each difference, and nothing that is no difference. {@link PostProcessors} does the
+ * same for internal classes.
  */
 @Tag("slow")
 class FootprintTests {
